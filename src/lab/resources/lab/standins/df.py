@@ -1,7 +1,8 @@
-"""df, findmnt and mountpoint. They print the table of mounts.py.
+"""df, findmnt and mountpoint. They answer from mounts.table().
 
 Field notes: mount-df-missing, mount-findmnt-unmounted, mount-mountpoint-unmounted and mount-touch-full-ext4 (df's table).
 """
+import collections
 import errno
 import os
 import sys
@@ -14,9 +15,15 @@ from mounts import KIB, is_stale, table, vpool_of, vpools_here, wait_if_hung
 
 BLOCK_SIZES = {"1": 1, "K": KIB, "1K": KIB, "M": KIB * KIB, "1M": KIB * KIB}
 
+Mount = collections.namedtuple("Mount", "source kind options mount_point kib used_kib")
+
+
+def _mounts():
+    return [Mount(*row) for row in table()]
+
 
 def _node_path(argument):
-    """The node's own name for a path that may be relative to the login directory."""
+    """Returns the absolute path that the node would show. The node's folder, outside its root, stands for /root."""
     plain = os.path.normpath(argument if argument.startswith("/") else os.path.join(os.getcwd(), argument))
     if paths.is_inside(plain, node_state.ROOT):
         plain = plain[len(node_state.ROOT):] or "/"
@@ -27,12 +34,16 @@ def _node_path(argument):
 
 def _entry_for(path):
     """Returns the innermost file system that holds the path, or None."""
-    holding = [entry for entry in table() if paths.is_inside(path, entry[3].rstrip("/"))]
-    return max(holding, key=lambda entry: len(entry[3]), default=None)
+    holding = [entry for entry in _mounts() if paths.is_inside(path, entry.mount_point.rstrip("/"))]
+    return max(holding, key=lambda entry: len(entry.mount_point), default=None)
 
 
 def _exists(path):
     return path == "/root" or paths.exists(path)
+
+
+def _divide_up(dividend, divisor):
+    return (dividend + divisor - 1) // divisor
 
 
 def _human(kib):
@@ -67,12 +78,12 @@ class DfOptions:
         self.human, self.posix, self.inodes, self.types = "h" in letters, "P" in letters, "i" in letters, "T" in letters
 
     def size(self, kib):
-        return _human(kib) if self.human else str(-(-kib * KIB // self.unit))
+        return _human(kib) if self.human else str(_divide_up(kib * KIB, self.unit))
 
 
 def df(arguments):
     options = DfOptions(arguments)
-    rows, code = _df_rows(options.paths)
+    rows, code = _rows_for(options.paths) if options.paths else _all_rows()
     if not rows:
         return 1
     heading = _df_heading(options)
@@ -103,7 +114,7 @@ def _df_cells(options, entry, argument):
     source, kind, _, where, total, used = entry
     if options.inodes:
         total, used = 2621440, 214003
-    percent = "%d%%" % (-(-used * 100 // total) if total else 0)
+    percent = "%d%%" % (_divide_up(used * 100, total) if total else 0)
     show = str if options.inodes else options.size
     return {
         "source": source, "fstype": kind, "size": show(total), "used": show(used), "avail": show(total - used), "pcent": percent,
@@ -111,28 +122,37 @@ def _df_cells(options, entry, argument):
     }
 
 
-def _df_rows(wanted):
-    """Returns (file system, argument) for each row, and the exit code. Complains about stale and missing paths."""
-    code = 0
+def _report_stale(vpools):
+    """Complains about each stale vPool, and returns their names."""
+    stale = []
+    for vpool in vpools:
+        wait_if_hung(vpool)
+        if is_stale(vpool):
+            sys.stderr.write("df: /mnt/%s: %s\n" % (vpool, os.strerror(errno.ENOTCONN)))
+            stale.append(vpool)
+    return stale
+
+
+def _all_rows():
+    """Returns (file system, "-") for each file system that answers, and the exit code."""
+    stale = _report_stale(vpools_here())
+    return [(entry, "-") for entry in _mounts() if vpool_of(entry.mount_point) not in stale], 1 if stale else 0
+
+
+def _rows_for(arguments):
+    """Returns (file system, argument) for each path that answers, and the exit code."""
+    vpools = [vpool_of(_node_path(argument)) for argument in arguments]
+    stale = _report_stale(vpool for vpool in vpools if vpool is not None)
     rows = []
-    for vpool in vpools_here() if not wanted else [vpool_of(_node_path(argument)) for argument in wanted]:
-        if vpool is not None:
-            wait_if_hung(vpool)
-            if is_stale(vpool):
-                sys.stderr.write("df: %s: %s\n" % ("/mnt/" + vpool, os.strerror(errno.ENOTCONN)))
-                code = 1
-    for argument in wanted:
+    for argument in arguments:
         path = _node_path(argument)
-        if vpool_of(path) is not None and is_stale(vpool_of(path)):
+        if vpool_of(path) in stale:
             continue
-        if not _exists(path):
-            sys.stderr.write("df: %s: No such file or directory\n" % argument)
-            code = 1
-        else:
+        if _exists(path):
             rows.append((_entry_for(path), argument))
-    if not wanted:
-        rows = [(entry, "-") for entry in table() if vpool_of(entry[3]) is None or not is_stale(vpool_of(entry[3]))]
-    return rows, code
+        else:
+            sys.stderr.write("df: %s: No such file or directory\n" % argument)
+    return rows, 0 if len(rows) == len(arguments) else 1
 
 
 def _print_df(options, shown, heading, rows):
@@ -146,47 +166,54 @@ def _print_df(options, shown, heading, rows):
         print(line.rstrip() if shown[-1] in left_aligned else line)
 
 
-def _findmnt_options(arguments):
-    columns, heading, target, nearest, kinds = "TARGET,SOURCE,FSTYPE,OPTIONS", True, None, False, None
-    rest = iter(arguments)
-    for argument in rest:
-        if argument in ("-n", "--noheadings"):
-            heading = False
-        elif argument in ("-o", "--output"):
-            columns = next(rest, "")
-        elif argument in ("-t", "--types"):
-            kinds = next(rest, "").split(",")
-        elif argument in ("-M", "--mountpoint", "-T", "--target", "--source", "-S"):
-            target, nearest = next(rest, ""), argument in ("-T", "--target")
-        elif argument.startswith("--output="):
-            columns = argument[9:]
-        elif argument.startswith("--mountpoint="):
-            target = argument[13:]
-        elif argument.startswith("--target="):
-            target, nearest = argument[9:], True
-        elif not argument.startswith("-"):
-            target = argument
-        elif not argument.startswith("--"):
-            heading = heading and "n" not in argument
-            if argument.endswith("o"):
-                columns = next(rest)
-    return columns.upper().split(","), heading, target, nearest, kinds
+class FindmntOptions:
+    def __init__(self, arguments):
+        self.columns, self.shows_heading, self.kinds = "TARGET,SOURCE,FSTYPE,OPTIONS", True, None
+        self.target, self.accepts_path_inside = None, False
+        rest = iter(arguments)
+        for argument in rest:
+            if argument in ("-n", "--noheadings"):
+                self.shows_heading = False
+            elif argument in ("-o", "--output"):
+                self.columns = next(rest, "")
+            elif argument in ("-t", "--types"):
+                self.kinds = next(rest, "").split(",")
+            elif argument in ("-M", "--mountpoint", "-T", "--target", "--source", "-S"):
+                self.target, self.accepts_path_inside = next(rest, ""), argument in ("-T", "--target")
+            elif argument.startswith("--output="):
+                self.columns = argument[9:]
+            elif argument.startswith("--mountpoint="):
+                self.target = argument[13:]
+            elif argument.startswith("--target="):
+                self.target, self.accepts_path_inside = argument[9:], True
+            elif not argument.startswith("-"):
+                self.target = argument
+            elif not argument.startswith("--"):
+                self.shows_heading = self.shows_heading and "n" not in argument
+                if argument.endswith("o"):
+                    self.columns = next(rest)
+
+
+def _findmnt_rows(wanted):
+    rows = _mounts()
+    if wanted.kinds:
+        rows = [row for row in rows if row.kind in wanted.kinds or row.kind.split(".")[0] in wanted.kinds]
+    if wanted.target is None:
+        return rows
+    path = _node_path(wanted.target)
+    if wanted.accepts_path_inside:
+        entry = _entry_for(path)
+        return [entry] if entry and _exists(path) else []
+    return [row for row in rows if path in (row.mount_point, row.source)]
 
 
 def findmnt(arguments):
-    columns, heading, target, nearest, kinds = _findmnt_options(arguments)
-    rows = table()
-    if kinds:
-        rows = [row for row in rows if row[1] in kinds or row[1].split(".")[0] in kinds]
-    if target is not None:
-        path = _node_path(target)
-        if nearest:
-            rows = [row for row in [_entry_for(path)] if row is not None and _exists(path)]
-        else:
-            rows = [row for row in rows if path in (row[3], row[0])]
+    wanted = FindmntOptions(arguments)
+    rows = _findmnt_rows(wanted)
     if not rows:
         return 1
-    grid = [columns] if heading else []
+    columns = wanted.columns.upper().split(",")
+    grid = [columns] if wanted.shows_heading else []
     for source, kind, options, where, total, used in rows:
         known = {"TARGET": where, "SOURCE": source, "FSTYPE": kind, "OPTIONS": options, "SIZE": _human(total), "USED": _human(used), "AVAIL": _human(total - used)}
         for column in columns:
@@ -214,13 +241,13 @@ def mountpoint(arguments):
         if not quiet:
             sys.stderr.write("mountpoint: %s: No such file or directory\n" % names[0])
         return 1
-    if any(row[3] == path for row in table()) or path in ("/proc", "/sys", "/dev"):
+    if any(entry.mount_point == path for entry in _mounts()) or path in ("/proc", "/sys", "/dev"):
         if not quiet:
             print("%s is a mountpoint" % names[0])
         return 0
     if not quiet:
         print("%s is not a mountpoint" % names[0])
-    return 32 if node_state.is_systemd() else inferred.MOUNTPOINT_NO_CODE_OLD
+    return 32 if node_state.is_systemd() else inferred.OLD_EXIT_NOT_A_MOUNTPOINT
 
 
 def main(program, arguments):

@@ -22,7 +22,7 @@ VIRSH_RESTORED = "restored"
 # Field notes 5.4 names some of the options.
 VPOOL_MOUNT_OPTIONS = "rw,nosuid,nodev,relatime,user_id=0,group_id=0,default_permissions,allow_other"
 # real-hosts: "exit 32 here, 1 in older util-linux".
-MOUNTPOINT_NO_CODE_OLD = 1
+OLD_EXIT_NOT_A_MOUNTPOINT = 1
 
 # Field notes 3.3: "OCaml uncaught exception, rc 2".
 ARAKOON_FAILED_CODE = 2

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down password guessing without locking a login. Thread-safe.
+ * Slows down password guessing. Thread-safe.
  *
- * <p>After a wrong password, the next attempt with the same login waits before its password is checked. A lock would
- * let strangers lock anybody out.
+ * <p>After a wrong password, the next attempt with the same login waits before its password is checked. The login is
+ * never disabled, because then a stranger could shut anybody out with a few wrong passwords.
  *
  * <p>Each waiting attempt holds a web server thread. Their number is therefore limited, in total and per address.
  */
@@ -25,7 +25,7 @@ final class Guesses {
     private static final int AT_ONCE = 40;
     private static final int AT_ONCE_OF_ONE_ADDRESS = 8;
 
-    /** Logins are hashed into this many slots, because strangers invent names. Logins in a slot share a pause. */
+    /** Logins are hashed into slots, so that invented names cannot fill the memory. One slot has one pause. */
     private static final int SLOTS = 4096;
 
     private final Map<Integer, WrongStreak> wrong = new ConcurrentHashMap<>();
@@ -79,7 +79,7 @@ final class Guesses {
         int slot = Math.floorMod(login.hashCode(), SLOTS);
         WrongStreak before = wrong.getOrDefault(slot, new WrongStreak(0, nanos.getAsLong()));
         Duration due = before.isForgotten(nanos.getAsLong()) ? Duration.ZERO : pauseAfter(before.times());
-        if (!due.isZero() && !hasWaited(due, address)) {
+        if (!due.isZero() && !tryToWait(due, address)) {
             return false;
         }
         boolean right = password.getAsBoolean();
@@ -92,18 +92,25 @@ final class Guesses {
         return right;
     }
 
-    private boolean hasWaited(Duration due, String address) {
-        boolean mayWait = waiting.merge(address, 1, Integer::sum) <= AT_ONCE_OF_ONE_ADDRESS && room.tryAcquire();
+    /** Sleeps for the pause. Returns false at once if too many attempts are waiting. */
+    private boolean tryToWait(Duration due, String address) {
+        int ofThisAddress = waiting.merge(address, 1, Integer::sum);
         try {
-            if (mayWait) {
-                pause.accept(due);
-            }
-            return mayWait;
+            return ofThisAddress <= AT_ONCE_OF_ONE_ADDRESS && tryToWait(due);
         } finally {
-            if (mayWait) {
-                room.release();
-            }
             waiting.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    private boolean tryToWait(Duration due) {
+        if (!room.tryAcquire()) {
+            return false;
+        }
+        try {
+            pause.accept(due);
+            return true;
+        } finally {
+            room.release();
         }
     }
 }

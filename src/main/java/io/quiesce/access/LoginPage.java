@@ -69,7 +69,10 @@ final class LoginPage {
         return "login";
     }
 
-    /** Encodes characters that a URL may not contain, and keeps escapes. Spring would read braces as a variable. */
+    /**
+     * Percent-encodes the characters that a URL may not contain; existing escapes stay. Braces are encoded too, because
+     * Spring would read them as a variable of the redirect.
+     */
     static String encoded(String to) {
         return NOT_IN_ADDRESS.matcher(to).replaceAll(part -> URLEncoder.encode(part.group(), StandardCharsets.UTF_8)
                 .replace("+", "%20"));

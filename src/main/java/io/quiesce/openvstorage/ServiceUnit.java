@@ -11,7 +11,7 @@ import java.util.Set;
  */
 public record ServiceUnit(String name, String state, long pid) {
 
-    /** The states in which a unit's process exists. In the last two, upstart has not finished the start yet. */
+    /** In {@code start/spawned} and {@code start/post-start}, upstart has made the process and is still starting it. */
     private static final Set<String> RUNNING =
             Set.of("active", "reloading", "start/running", "start/post-start", "start/spawned");
 
@@ -20,8 +20,8 @@ public record ServiceUnit(String name, String state, long pid) {
     }
 
     /**
-     * Whether the unit waits for a precondition, as a watcher waits for the masters, or for a restart within
-     * seconds. A volumedriver's restart does not count, because it takes six minutes (RestartSec=360 in its unit).
+     * Whether the unit is about to run: it waits for a precondition, or systemd restarts it within seconds. A
+     * volumedriver's restart does not count, because it takes six minutes (RestartSec=360 in its unit).
      */
     public boolean waiting() {
         return state.equals("activating")

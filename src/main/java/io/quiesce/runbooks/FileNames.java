@@ -12,7 +12,7 @@ import java.util.Locale;
 final class FileNames {
 
     /** Suffixes of the backup and temporary copies that editors, browsers and people leave beside a file. */
-    private static final List<String> OF_COPIES = List.of(
+    private static final List<String> COPY_SUFFIXES = List.of(
             "~", "#", ".bak", ".backup", ".old", ".orig", ".rej", ".save", ".tmp", ".temp", ".part", ".crdownload");
 
     private FileNames() {}
@@ -26,9 +26,10 @@ final class FileNames {
         return decoded(last(address.endsWith("/") ? address.substring(0, address.length() - 1) : address));
     }
 
-    private static String decoded(String address) {
-        // a plus sign stands for itself in a path
-        String latin = URLDecoder.decode(address.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
+    /** Reads the escaped bytes as UTF-8, or as Latin-1 if they are not valid UTF-8. */
+    private static String decoded(String escapedName) {
+        // Latin-1 has one character for each byte, so it loses none; a plus sign stands for itself in a path
+        String latin = URLDecoder.decode(escapedName.replace("+", "%2B"), StandardCharsets.ISO_8859_1);
         ByteBuffer bytes = StandardCharsets.ISO_8859_1.encode(latin);
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
@@ -43,10 +44,10 @@ final class FileNames {
     }
 
     /** Whether the name is that of a hidden, backup or temporary file. */
-    static boolean isTrace(String name) {
+    static boolean isHiddenOrCopy(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return name.startsWith(".")
                 || name.startsWith("#")
-                || OF_COPIES.stream().anyMatch(lower::endsWith);
+                || COPY_SUFFIXES.stream().anyMatch(lower::endsWith);
     }
 }

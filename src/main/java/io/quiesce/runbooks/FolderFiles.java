@@ -89,7 +89,7 @@ record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path file : entries) {
                 String name = FileNames.of(file);
-                if (!FileNames.isTrace(name) && !Files.isDirectory(file)) {
+                if (!FileNames.isHiddenOrCopy(name) && !Files.isDirectory(file)) {
                     read(file, name).ifPresent(content -> contents.put(name, content));
                 }
             }

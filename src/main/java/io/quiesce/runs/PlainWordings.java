@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Names runs, questions and steps, alike for notices and for the front page. Call it outside a transaction, because an
- * unreadable form or diagram would cause a rollback. Thread-safe.
+ * Gives runs, questions and steps the same names in notices as on the front page. Call it outside a transaction, because
+ * an unreadable form or diagram would cause a rollback. Thread-safe.
  */
 @Component
 final class PlainWordings implements RunWordings {
@@ -47,6 +47,7 @@ final class PlainWordings implements RunWordings {
     @Override
     public NoticeQuestion question(String task, String name, String cluster) {
         try {
+            // no person and no groups: they decide only who may answer
             return questions
                     .of(task, "", List.of())
                     .map(question -> PlainQuestion.of(cluster, name, question))

@@ -16,8 +16,8 @@ import org.springframework.stereotype.Component;
 @Component
 final class KeepDebts implements RunOver {
 
-    /** The steps whose acts the diagram defines. {@link StackSupport} reports the debts of a stack's steps. */
-    private static final Set<String> TOLD_BY_DIAGRAM = Set.of(
+    /** Each skip of one of these steps is a debt. {@link StackSupport} reports the debts of the steps of a stack. */
+    private static final Set<String> STEPS_OF_NO_STACK = Set.of(
             Step.nameOf(RunCommand.class), Step.nameOf(HaltApplications.class), Step.nameOf(StartApplications.class));
 
     private final List<StackSupport> stacks;
@@ -40,7 +40,7 @@ final class KeepDebts implements RunOver {
             stack.owed(rootId).forEach(debt -> debts.keep(rootId, debt));
         }
         Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
-        int leftOut = skipped.times(rootId, TOLD_BY_DIAGRAM)
+        int leftOut = skipped.times(rootId, STEPS_OF_NO_STACK)
                 + waitsLeftOut(transcript.lastDecisions(rootId, ConfirmedForce.ALL));
         if (leftOut > 0) {
             debts.keep(rootId, new Debt(DebtKind.STEPS, leftOut, List.of()));
@@ -55,15 +55,21 @@ final class KeepDebts implements RunOver {
     static int waitsLeftOut(List<RecordedDecision> decisions) {
         int waits = 0;
         for (int i = 1; i < decisions.size(); i++) {
-            String task = decisions.get(i).task();
-            String choice = decisions.get(i).choice();
-            boolean isWait = (task.equals("Task_DecideLongWait") && choice.equals("proceed"))
-                    || (task.equals("Task_ResolveFailure") && choice.equals("skip"));
-            if (isWait && decisions.get(i - 1).choice().equals("confirm")) {
+            RecordedDecision following = decisions.get(i - 1);
+            if (endsAWait(decisions.get(i)) && following.choice().equals("confirm")) {
                 waits++;
             }
         }
         return waits;
+    }
+
+    /** A person ends a wait by going on without its condition, or by skipping its failed sample. */
+    private static boolean endsAWait(RecordedDecision decision) {
+        return switch (decision.task()) {
+            case "Task_DecideLongWait" -> decision.choice().equals("proceed");
+            case "Task_ResolveFailure" -> decision.choice().equals("skip");
+            default -> false;
+        };
     }
 
     /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */

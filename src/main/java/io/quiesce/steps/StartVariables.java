@@ -9,10 +9,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The validated start variables of a run.
+ * The validated start variables of a run, without surrounding whitespace.
  *
- * @param cluster the cluster's name, as given
- * @param reason the reason for the run, without surrounding whitespace
+ * @param cluster the cluster's name
+ * @param reason the reason for the run
  * @param settings the other variables of the runbook, with their defaults filled in
  */
 record StartVariables(String cluster, String reason, Map<String, String> settings) {
@@ -41,7 +41,7 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
                     .formatted(reason.length(), LONGEST_REASON));
         }
         Map<String, String> settings = new TreeMap<>();
-        known.forEach((name, setting) -> settings.put(name, setting(name, setting, given)));
+        known.forEach((name, setting) -> settings.put(name, checkedValue(name, setting, given)));
         // drop the optional variables that stayed empty
         settings.values().removeIf(String::isEmpty);
         return new StartVariables(cluster, reason, Map.copyOf(settings));
@@ -51,10 +51,12 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         return Optional.ofNullable(settings.get(NodeSelector.NODE));
     }
 
-    private static String setting(String name, StartSetting setting, Map<String, @Nullable Object> given) {
+    private static String checkedValue(String name, StartSetting setting, Map<String, @Nullable Object> given) {
         String fallback = setting.defaultValue();
-        boolean isBlank = text(given.get(name)).isEmpty();
-        return setting.check().apply(isBlank && fallback != null ? fallback : required(name, given));
+        if (fallback != null && text(given.get(name)).isEmpty()) {
+            return setting.check().apply(fallback);
+        }
+        return setting.check().apply(required(name, given));
     }
 
     private static String required(String name, Map<String, @Nullable Object> given) {

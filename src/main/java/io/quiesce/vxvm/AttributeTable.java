@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The table that {@code hagrp -state}, {@code hagrp -display} and {@code hares -display} print: object, attribute,
- * system and value, which may hold blanks or be empty.
+ * The table that {@code hagrp -state}, {@code hagrp -display} and {@code hares -display} print. Each row has an
+ * object, an attribute, a system and a value. The value may contain blanks or be empty.
  */
 record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
@@ -119,20 +119,24 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return FLAGS.contains(flag);
     }
 
-    /** Adds one flag, or several that only blanks separated. The longest known name decides where a flag ends. */
+    /** Splits joined words into flags: {@code ONLINE_STATE_UNKNOWN} is {@code ONLINE} and {@code STATE_UNKNOWN}. */
     private void addFlags(Set<String> flags, AttributeRow row, String words) {
-        String unread = words;
+        int start = 0;
         do {
-            String rest = unread;
-            String flag = FLAGS.stream()
-                    .filter(known -> (rest + "_").startsWith(known + "_"))
-                    .max(Comparator.comparingInt(String::length))
-                    .orElse(rest);
+            String flag = firstFlag(words.substring(start));
             if (!FLAG.matcher(flag).matches()) {
                 throw printed.refuse(row.line(), "flags such as ONLINE, OFFLINE or ADMIN_WAIT");
             }
             flags.add(flag);
-            unread = unread.substring(Math.min(unread.length(), flag.length() + 1));
-        } while (!unread.isEmpty());
+            start += flag.length() + "_".length();
+        } while (start < words.length());
+    }
+
+    /** Returns the longest known flag with which the words begin. If there is none, all the words are one flag. */
+    private static String firstFlag(String words) {
+        return FLAGS.stream()
+                .filter(known -> words.equals(known) || words.startsWith(known + "_"))
+                .max(Comparator.comparingInt(String::length))
+                .orElse(words);
     }
 }

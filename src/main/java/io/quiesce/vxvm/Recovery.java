@@ -30,7 +30,7 @@ public record Recovery(List<Recovering> volumes, Map<String, String> silentNodes
      * @param key {@code group/name}, or the task's text if the task names no known volume
      * @param state as printed, such as {@code NEEDSYNC}
      * @param log the log that shortens the resynchronisation, if any
-     * @param percent the progress from the task list, if that covers shared groups; empty if no member reports it
+     * @param percent the highest progress that a member's task list shows for the volume; empty if none shows any
      * @param blocks the blocks read and written so far, from {@code vxstat -f b}; 0 if no member reports them
      */
     public record Recovering(String key, String state, VolumeLog log, OptionalDouble percent, long blocks) {

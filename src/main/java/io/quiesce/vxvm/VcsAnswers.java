@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds a {@link Vcs} from the output of the VCS probes. Each group needs a state on each of its systems, and each
- * resource needs flags wherever it has a state. Otherwise truncated output could hide a problem.
+ * Builds a {@link Vcs} from the output of the VCS probes. Refuses output in which a row for a state or for flags is
+ * missing, because truncated output could hide a problem.
  */
 final class VcsAnswers {
 
@@ -67,7 +67,7 @@ final class VcsAnswers {
                 .vcs(systems, lines.apply("engine"));
     }
 
-    /** A summary that was cut must not hide the groups. */
+    /** Confirms a summary without groups. If {@code hagrp -state} lists a group, the summary was truncated. */
     private static void requireNoGroup(List<String> states) {
         if (states.stream().anyMatch(line -> STATE_OF_GROUP.matcher(line).matches())) {
             throw new Unreadable(STATES, String.join("\n", states), "no group, since hastatus -sum shows none");
@@ -125,10 +125,12 @@ final class VcsAnswers {
                 points.add(resources.requiredValue(resource, "MountPoint"));
             }
         }
+        boolean frozen = groups.isOn(name, "Frozen");
+        boolean temporarilyFrozen = groups.isOn(name, "TFrozen");
         return new ServiceGroup(
                 name,
                 isParallel(name),
-                groups.isOn(name, "Frozen") | groups.isOn(name, "TFrozen"),
+                frozen || temporarilyFrozen,
                 systems,
                 flags,
                 types,
@@ -151,7 +153,7 @@ final class VcsAnswers {
         return flags;
     }
 
-    /** 0 for a failover group, 1 for a parallel one, 2 for a hybrid. */
+    /** VCS prints 0 for a failover group, 1 for a parallel group and 2 for a hybrid, which counts as parallel. */
     private boolean isParallel(String group) {
         return switch (groups.value(group, "Parallel")) {
             case "0" -> false;
@@ -172,20 +174,21 @@ final class VcsAnswers {
         return List.copyOf(systems);
     }
 
+    /** A flag that the guide does not list counts as a trouble too. */
     private List<ResourceTrouble> troubles(String resource) {
         List<AttributeRow> stateRows = resources.of(resource, "State");
-        List<AttributeRow> flags = resources.of(resource, "Flags");
-        if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flags))) {
+        List<AttributeRow> flagRows = resources.of(resource, "Flags");
+        if (stateRows.isEmpty() || !systemsOf(stateRows).equals(systemsOf(flagRows))) {
             throw resources.printed().lacks("State and Flags of " + resource + " on the same systems");
         }
         Map<String, Set<String>> bySystem = new TreeMap<>();
-        Stream.concat(stateRows.stream(), flags.stream())
+        Stream.concat(stateRows.stream(), flagRows.stream())
                 .forEach(row -> bySystem.computeIfAbsent(row.system(), system -> new TreeSet<>())
                         .addAll(resources.flags(row)));
         List<ResourceTrouble> troubles = new ArrayList<>();
-        bySystem.forEach((system, all) -> all.stream()
-                .filter(state -> TROUBLES.contains(state) || !AttributeTable.isKnownFlag(state))
-                .forEach(state -> troubles.add(new ResourceTrouble(resource, system, state))));
+        bySystem.forEach((system, flags) -> flags.stream()
+                .filter(flag -> TROUBLES.contains(flag) || !AttributeTable.isKnownFlag(flag))
+                .forEach(flag -> troubles.add(new ResourceTrouble(resource, system, flag))));
         return troubles;
     }
 

@@ -24,7 +24,7 @@ class DtlTest {
         return Fixtures.volume("vp1", id, owner, state, dtl);
     }
 
-    private Dtl dtl() {
+    private Dtl dtlIfN1Leaves() {
         return Dtl.of(Flush.sample(readings), at("n1"));
     }
 
@@ -52,12 +52,12 @@ class DtlTest {
         "ERROR, '', 1, 0",
         "OWNER_DOWN, '', 0, 1"
     })
-    void aVolumeOfAnotherNodeMustBeInStepOrStandAlone(VolumeState state, String log, int behind, int silent) {
+    void judgesAVolumeOfAnotherNodeByItsStateAndItsLog(VolumeState state, String log, int behind, int silent) {
         ownedElsewhere(state, log);
 
-        assertThat(dtl().behind()).hasSize(behind);
-        assertThat(dtl().silent()).hasSize(silent);
-        assertThat(dtl().notListed()).isEmpty();
+        assertThat(dtlIfN1Leaves().behind()).hasSize(behind);
+        assertThat(dtlIfN1Leaves().silent()).hasSize(silent);
+        assertThat(dtlIfN1Leaves().notListed()).isEmpty();
     }
 
     @Test
@@ -65,33 +65,35 @@ class DtlTest {
         readings.put(at("n1"), read(seen(volume("a", "vp1M1", VolumeState.PRESENT, "DEGRADED"))));
         readings.put(at("n2"), read(seen(volume("a", "vp1M1", VolumeState.NOT_LOCAL, ""))));
 
-        isSafe(dtl());
+        isSafe(dtlIfN1Leaves());
     }
 
     @Test
     void aVolumeWhoseOwnerDoesNotSpeakIsNotSafe() {
         readings.put(at("n1"), read(seen(volume("a", "vp1M3", VolumeState.NOT_LOCAL, ""))));
 
-        assertThat(dtl().silent()).extracting(Volume::key).containsExactly("vp1/a");
+        assertThat(dtlIfN1Leaves().silent()).extracting(Volume::key).containsExactly("vp1/a");
     }
 
     /** Volumedriver 5 may answer with an error where a volume is halted, and then names no owner. */
     @Test
-    void aVolumeWithoutAKnownOwnerMayBeAnybodys() {
+    void aVolumeWithoutAKnownOwnerIsNotSafe() {
         Volume halted = Fixtures.volume("vp1", "a", "", VolumeState.ERROR);
         readings.put(at("n1"), read(seen(halted)));
         readings.put(at("n2"), read(seen(halted)));
 
-        assertThat(dtl()).isEqualTo(new Dtl(List.of(), List.of(halted), List.of()));
+        assertThat(dtlIfN1Leaves().silent()).containsExactly(halted);
+        assertThat(dtlIfN1Leaves().behind()).isEmpty();
+        assertThat(dtlIfN1Leaves().notListed()).isEmpty();
     }
 
     @Test
-    void aNodeThatCouldNotListItsVolumesIsNotSafeUnlessItLeaves() {
+    void onlyTheLeavingNodeMayFailToListItsVolumes() {
         readings.put(at("n1"), unreachable());
-        isSafe(dtl());
+        isSafe(dtlIfN1Leaves());
 
         readings.put(at("n2"), unreachable());
-        assertThat(dtl().notListed())
+        assertThat(dtlIfN1Leaves().notListed())
                 .singleElement()
                 .asString()
                 .contains("the volumes of n2 could not be listed", "no route");
@@ -100,9 +102,10 @@ class DtlTest {
     @Test
     void aPoolThatNobodyCouldListIsNotSafe() {
         readings.put(at("n2"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
-        assertThat(dtl().notListed()).containsExactly("no node could list the volumes of vp1");
+        assertThat(dtlIfN1Leaves().notListed()).containsExactly("no node could list the volumes of vp1");
 
+        // n3 lists vp1, and finds no volume in it
         readings.put(at("n3"), read(seen()));
-        isSafe(dtl());
+        isSafe(dtlIfN1Leaves());
     }
 }

@@ -8,11 +8,12 @@ class ClaimTest {
 
     @Test
     void letsAPersonTakeAFreeTask() {
-        assertThat(Claim.refusal("olga", "olga", null)).isEmpty();
+        assertThat(Claim.refusal(/* person= */ "olga", /* claimant= */ "olga", /* assignee= */ null))
+                .isEmpty();
     }
 
     @Test
-    void letsAPersonTakeTheOwnTaskAgain() {
+    void letsAPersonTakeTheirOwnTaskAgain() {
         assertThat(Claim.refusal("olga", "olga", "olga")).isEmpty();
     }
 

@@ -23,7 +23,8 @@ class EngineFilesTest {
         "x, x.bpmn"
     })
     void haveAnEndingThatTheEngineKnows(String name, String forEngine) {
-        assertThat(deployed(name, DIAGRAM, StandardCharsets.UTF_8, true).getName())
+        assertThat(deployed(name, DIAGRAM, StandardCharsets.UTF_8, /* isNew= */ true)
+                        .getName())
                 .isEqualTo(forEngine);
     }
 
@@ -31,24 +32,25 @@ class EngineFilesTest {
     void areInUtf8() {
         String declared = "<?xml version='1.0' encoding='windows-1252'?>" + DIAGRAM;
 
-        ResourceEntity resource = deployed("x.bpmn", declared, Charset.forName("windows-1252"), true);
+        ResourceEntity resource = deployed("x.bpmn", declared, Charset.forName("windows-1252"), /* isNew= */ true);
 
         assertThat(new String(resource.getBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("<?xml version='1.0' encoding=\"UTF-8\"?>" + DIAGRAM);
     }
 
     @Test
-    void nameNoSchemaToLoadThoughTheyWereDeployedLongAgo() {
+    void loseTheirSchemaLocationEvenInAnOldDeployment() {
         String hinted = DIAGRAM.replace(" id=", " x:schemaLocation='a http://127.0.0.1/b' id=");
 
-        ResourceEntity resource = deployed("x.bpmn", hinted, StandardCharsets.UTF_8, false);
+        ResourceEntity resource = deployed("x.bpmn", hinted, StandardCharsets.UTF_8, /* isNew= */ false);
 
         assertThat(resource.getBytes()).asString(StandardCharsets.UTF_8).isEqualTo(DIAGRAM);
     }
 
     @Test
     void areLeftAloneIfTheyHoldNothingForTheEngine() {
-        ResourceEntity page = deployed("x.html", "<html x:schemaLocation='a b'/>", StandardCharsets.UTF_8, true);
+        ResourceEntity page =
+                deployed("x.html", "<html x:schemaLocation='a b'/>", StandardCharsets.UTF_8, /* isNew= */ true);
 
         assertThat(page.getName()).isEqualTo("x.html");
         assertThat(page.getBytes()).asString(StandardCharsets.UTF_8).isEqualTo("<html x:schemaLocation='a b'/>");

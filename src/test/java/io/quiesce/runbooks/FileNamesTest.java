@@ -24,12 +24,12 @@ class FileNamesTest {
     @ParameterizedTest
     @ValueSource(strings = {".x.bpmn.swp", "x.bpmn~", "#x.bpmn#", "x.bpmn.bak", "x.bpmn.OLD", "x.bpmn.part"})
     void tellTracesOfEditorsAndCopies(String name) {
-        assertThat(FileNames.isTrace(name)).isTrue();
+        assertThat(FileNames.isHiddenOrCopy(name)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"x.bpmn", "X.BPMN", "x.xml", "x", "old.bpmn"})
     void takeNoOrdinaryFileForATrace(String name) {
-        assertThat(FileNames.isTrace(name)).isFalse();
+        assertThat(FileNames.isHiddenOrCopy(name)).isFalse();
     }
 }

@@ -151,7 +151,7 @@ class CrashMatrixIT {
 
     private Line emptyResult(String name, Plan plan) {
         return new Line(
-                results.ofVersion(), name, plan.store(), "", 0, List.of(), Set.of(), Set.of(), Map.of(), 0, List.of());
+                results.version(), name, plan.store(), "", 0, List.of(), Set.of(), Set.of(), Map.of(), 0, List.of());
     }
 
     private static void remove(Path directory) throws IOException {

@@ -39,7 +39,7 @@ final class CrashPage {
     }
 
     static synchronized void write(CrashResults results) throws IOException {
-        Files.writeString(PAGE, text(results.all(), results.ofVersion()));
+        Files.writeString(PAGE, text(results.all(), results.version()));
     }
 
     /** @param all the results of all versions, oldest first */

@@ -25,8 +25,8 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Stores the result of each voyage as a line of a file, so that the hours-long matrix can be resumed. A result counts
- * only for the product version that it ran against.
+ * Stores the result of each {@link Voyage} as a line of a file, so that the hours-long matrix can be resumed. A result
+ * counts only for the product version that it ran against.
  */
 final class CrashResults {
 
@@ -41,17 +41,17 @@ final class CrashResults {
     /** The voyage with which the others are compared. */
     static final String UNHARMED = "unharmed";
 
-    private final String version = version();
+    private final String version = digestOfSources();
 
     /**
      * The result of one voyage.
      *
-     * @param voyage how engines were killed
+     * @param voyage the voyage's name, which says how its engines were killed
      * @param moment the column of the matrix; empty if no moment was chosen
      * @param killed the steps at which an engine died, in order
      * @param acting steps that sent an act
      * @param visited steps that were reached
-     * @param effects the effects of the unharmed voyage; other voyages keep only their differences
+     * @param effects how often each effect occurred in the unharmed voyage; empty for all others
      * @param slowestTakeOver in milliseconds, where several engines shared a database
      */
     record Line(
@@ -69,8 +69,8 @@ final class CrashResults {
 
     synchronized Line add(String voyage, Voyage.Store store, String moment, Voyage.Result result, List<String> faults) {
         Set<String> acting = new TreeSet<>();
-        result.visited().forEach((step, commands) -> {
-            if (commands[1] > 0) {
+        result.visited().forEach((step, hasActed) -> {
+            if (hasActed) {
                 acting.add(step);
             }
         });
@@ -118,7 +118,7 @@ final class CrashResults {
     }
 
     /** Returns a digest of the product's sources, without its pages. */
-    private static String version() {
+    private static String digestOfSources() {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             for (Path folder :
@@ -141,7 +141,7 @@ final class CrashResults {
         }
     }
 
-    String ofVersion() {
+    String version() {
         return version;
     }
 

@@ -95,7 +95,7 @@ final class Voyage implements AutoCloseable {
      *
      * @param deaths how often an engine was killed
      * @param killed the steps at which an engine died, in order
-     * @param visited for each step that ended, its command count and the position of its first act (0 for none)
+     * @param visited the steps that ended, each with whether it sent an act
      * @param effects how often each effect occurred on the hosts
      * @param slowestTakeOver milliseconds from a kill until another engine had all the work; 0 with one engine
      * @param faults a description of each failed check; empty if all is well
@@ -103,7 +103,7 @@ final class Voyage implements AutoCloseable {
     record Result(
             int deaths,
             List<String> killed,
-            Map<String, int[]> visited,
+            Map<String, Boolean> visited,
             Map<String, Long> effects,
             long slowestTakeOver,
             List<String> faults) {}
@@ -462,13 +462,14 @@ final class Voyage implements AutoCloseable {
 
     private Result result(Map<String, Long> effects) {
         List<String> killed = new ArrayList<>();
-        Map<String, int[]> visited = new TreeMap<>();
+        Map<String, Boolean> visited = new TreeMap<>();
         for (String line : lines()) {
             String[] words = line.split(" ");
             if (words[0].equals("killed")) {
                 killed.add(words[1]);
             } else if (words[0].equals("visited")) {
-                visited.put(words[1], new int[] {Integer.parseInt(words[2]), Integer.parseInt(words[3])});
+                int positionOfFirstAct = Integer.parseInt(words[3]);
+                visited.put(words[1], positionOfFirstAct > 0);
             }
         }
         return new Result(deaths(), killed, visited, effects, slowestTakeOver.toMillis(), faults);

@@ -42,7 +42,7 @@ class StartFailureAnalyzerTest {
                 .hasAtLeastOneElementOfType(StartFailureAnalyzer.class);
     }
 
-    /** Some of Spring Boot's own analyzers need a context to be made. */
+    /** Skips those of Spring Boot's own analyzers that cannot be created without an application context. */
     private static SpringFactoriesLoader.FailureHandler ignoreOthers() {
         return (type, name, failure) -> {};
     }

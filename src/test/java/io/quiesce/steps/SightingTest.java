@@ -25,7 +25,7 @@ class SightingTest {
     private static final CommandResult CLOSED = new NotStarted(Reason.REFUSED, "refused");
     private static final CommandResult NO_ROUTE = new NotStarted(Reason.UNREACHABLE, "no route");
     private static final CommandResult ANSWERS = new Exited(0, Output.EMPTY, Output.EMPTY);
-    private static final CommandResult SILENT = new TimedOut(Duration.ofSeconds(10), Output.EMPTY, Output.EMPTY, -1);
+    private static final CommandResult TIMED_OUT = new TimedOut(Duration.ofSeconds(10), Output.EMPTY, Output.EMPTY, -1);
     private static final Duration FIVE_MINUTES = Duration.ofMinutes(5);
 
     @Test
@@ -36,7 +36,7 @@ class SightingTest {
     }
 
     @Test
-    void isDownByItsNetworkAloneWhereThereIsNothingElseToAsk() {
+    void isDownByTheNetworkAloneIfItHasNoPowerControl() {
         assertThat(seen(CLOSED).isDown()).isTrue();
         assertThat(seen(NO_ROUTE).isDown()).isTrue();
         assertThat(seen(CLOSED).state()).isEqualTo("down");
@@ -55,7 +55,7 @@ class SightingTest {
     void saysWhyItDoesNotAnswer() {
         assertThat(seen(CLOSED, new On()).silence()).isEqualTo("its port is closed, but its power is still on");
         assertThat(seen(NO_ROUTE).silence()).isEqualTo("it does not answer: nothing was sent: no route");
-        assertThat(seen(SILENT).answers()).isFalse();
+        assertThat(seen(TIMED_OUT).answers()).isFalse();
         assertThat(seen(ANSWERS).answers()).isTrue();
     }
 
@@ -64,13 +64,13 @@ class SightingTest {
         List<PowerState> notOff =
                 List.of(new On(), new Changing(Towards.ON), new Changing(Towards.OFF), new PowerUnknown("busy"));
 
-        assertThat(notOff).noneMatch(power -> seen(CLOSED, power).isDown()).noneMatch(power -> seen(NO_ROUTE, power)
-                .isDown());
+        assertThat(notOff).noneMatch(power -> seen(CLOSED, power).isDown());
+        assertThat(notOff).noneMatch(power -> seen(NO_ROUTE, power).isDown());
     }
 
     @Test
     void isNotDownWhileItAnswersOrMayAnswer() {
-        for (CommandResult probe : List.of(ANSWERS, SILENT)) {
+        for (CommandResult probe : List.of(ANSWERS, TIMED_OUT)) {
             assertThat(seen(probe).isDown()).isFalse();
             assertThat(seen(probe, new Off()).isDown()).isFalse();
         }
@@ -100,11 +100,13 @@ class SightingTest {
     }
 
     @Test
-    void isOutOfReachIfNothingAnswersAndNoPowerControlDisagrees() {
+    void isOutOfReachOnlyIfItIsUnreachableAndCountsAsDown() {
         assertThat(seen(NO_ROUTE).isOutOfReach()).isTrue();
         assertThat(seen(NO_ROUTE, new On()).isOutOfReach()).isFalse();
-        assertThat(seen(CLOSED).isOutOfReach()).as("something closes its port").isFalse();
-        assertThat(seen(SILENT).isOutOfReach()).isFalse();
+        assertThat(seen(CLOSED).isOutOfReach())
+                .as("something at its address refuses the connection")
+                .isFalse();
+        assertThat(seen(TIMED_OUT).isOutOfReach()).isFalse();
     }
 
     @Test
@@ -125,7 +127,7 @@ class SightingTest {
     void tellsANodeThatAnswersFromOneThatCannotBeAsked() {
         assertThat(seen(ANSWERS).notDown(FIVE_MINUTES))
                 .isEqualTo("it still answers 5 min after it was asked to go down");
-        assertThat(seen(SILENT).notDown(FIVE_MINUTES))
+        assertThat(seen(TIMED_OUT).notDown(FIVE_MINUTES))
                 .isEqualTo("it is not known whether it is down 5 min after it was asked to go down:"
                         + " no answer within 10 s");
     }
@@ -135,7 +137,7 @@ class SightingTest {
         assertThat(seen(ANSWERS).state()).isEqualTo("up");
         assertThat(seen(CLOSED, new On()).presence()).isEqualTo(NodePresence.UP);
         assertThat(seen(CLOSED, new On()).state()).isEqualTo("up: its port is closed, but its power is still on");
-        assertThat(seen(SILENT).state()).isEqualTo("in an unknown state: no answer within 10 s");
+        assertThat(seen(TIMED_OUT).state()).isEqualTo("in an unknown state: no answer within 10 s");
         assertThat(seen(CLOSED, new PowerUnknown("busy")).state())
                 .isEqualTo("in an unknown state: its port is closed, but its power state could not be read: busy");
     }

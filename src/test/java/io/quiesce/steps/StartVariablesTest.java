@@ -63,7 +63,7 @@ class StartVariablesTest {
     }
 
     @Test
-    void aRunbookOfAStackWithoutJavaStartsLikeAllOthers() {
+    void aRunbookOfAStackWithoutJavaTakesTheCommonVariables() {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
         Map<String, Object> given = Map.of("cluster", "site", "reason", "r");
 
@@ -71,8 +71,14 @@ class StartVariablesTest {
         assertThat(runbooks.startOf("plain-restart"))
                 .contains(new RunbookStartVariables(
                         Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node")));
-        assertThatThrownBy(() -> runbooks.checkStart("other-restart", given)).isInstanceOf(StartRefused.class);
-        assertThatThrownBy(() -> runbooks.checkStart("open-vstorage-other", given))
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"other-restart", "open-vstorage-other"})
+    void aStackWithoutJavaAdmitsNoRunbookOfAnotherStack(String runbook) {
+        KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
+
+        assertThatThrownBy(() -> runbooks.checkStart(runbook, Map.of("cluster", "site", "reason", "r")))
                 .isInstanceOf(StartRefused.class);
     }
 
@@ -100,6 +106,7 @@ class StartVariablesTest {
             }
         }
 
+        // these two stacks have no Java
         startable.removeIf(runbook -> runbook.matches("(ceph|hosts)-.*"));
         assertThat(RUNBOOKS.ids()).isEqualTo(startable).isNotEmpty();
     }
@@ -200,7 +207,7 @@ class StartVariablesTest {
     }
 
     @Test
-    void aRejoinTakesWhatItPutsBackFromTheRecordAndFromNobodyElse() {
+    void aRejoinRefusesServiceGroupsBecauseTheLeaveRecordedThem() {
         Map<String, Object> given = new HashMap<>(Map.of("cluster", "vx", "reason", "r", "node", "vx-3"));
 
         assertThat(settings("vxvm-rejoin", given)).isEqualTo(Map.of("node", "vx-3", "drainLimit", "PT30M"));

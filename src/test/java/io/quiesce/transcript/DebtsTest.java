@@ -26,13 +26,11 @@ class DebtsTest {
     }
 
     @Test
-    void keepsWhatEachRunOwesUntilItIsPaid() {
+    void keepsTheDebtsOfARunOrderedByKind() {
         debts.keep("run", DebtKind.NODES_OFF, List.of("m1", "m2"));
         debts.keep("run", new Debt(DebtKind.UNFLUSHED, 150, List.of("vp1/a", "vp1/b")));
-        debts.keep("other", DebtKind.NODES_OFF, List.of("e1"));
-        debts.keep("other", DebtKind.NODES_OFF, List.of());
 
-        assertThat(debts.of(List.of("run", "other", "none")))
+        assertThat(debts.of(List.of("run", "none")))
                 .containsOnlyKeys("run")
                 .containsEntry(
                         "run",
@@ -42,7 +40,18 @@ class DebtsTest {
     }
 
     @Test
-    void aNameOfSeveralLinesIsOneThing() {
+    void anEmptyListClearsTheDebtOfThatRunOnly() {
+        debts.keep("run", DebtKind.NODES_OFF, List.of("m1"));
+        debts.keep("other", DebtKind.NODES_OFF, List.of("e1"));
+
+        debts.keep("other", DebtKind.NODES_OFF, List.of());
+
+        assertThat(debts.of(List.of("run", "other"))).containsOnlyKeys("run");
+    }
+
+    /** Line feeds separate the stored names. A carriage return separates nothing, so it stays. */
+    @Test
+    void aLineBreakInANameDoesNotSplitItInTwo() {
         debts.keep("run", DebtKind.MACHINES_OFF, List.of("web\n01", "db\r02"));
 
         assertThat(debts.of(List.of("run")).get("run"))

@@ -27,7 +27,7 @@ class JoinScriptTest {
         for (String real : List.of("env", "sh", "cat", "tr")) {
             program(real, "exec " + Path.of("/usr/bin", real).toRealPath() + " \"$@\"");
         }
-        program("awk", awkOfTheLogsHere());
+        program("awk", awkWithRedirectedLogs());
         program("timeout", "shift 3; exec \"$@\"");
         program("sleep", "exit 0");
         program("hasys", "cat \"$home/engine\"");
@@ -55,14 +55,14 @@ class JoinScriptTest {
     }
 
     @Test
-    void takesTheRowOfATableForTheStateToo() throws Exception {
+    void readsTheStateAlsoWhenHasysPrintsATable() throws Exception {
         file("engine", "#System Attribute Value\nvx1 SysState RUNNING\n");
 
         assertJoinsBy("hagrp -online cvm -sys vx1");
     }
 
     @Test
-    void asksForNothingWhereTheEngineDoesNotComeUp() throws Exception {
+    void doesNotBringCvmOnlineIfVcsDoesNotComeUp() throws Exception {
         file("engine", "REMOTE_BUILD\n");
 
         assertThat(join()).isEqualTo(1);
@@ -72,7 +72,7 @@ class JoinScriptTest {
     }
 
     @Test
-    void saysWhyTheEngineDoesNotComeUp() throws Exception {
+    void saysWhyVcsDoesNotComeUp() throws Exception {
         file("engine", "EXITED\n");
         file("engine_A.log", "2026/12/19 09:00:00 VCS ERROR V-16-1-1 an old one\n");
         file("vxfen.log", "Sun Dec 20 2026 VXFEN vxfenconfig ERROR V-11-2-1043 Detected a preexisting split brain.\n");
@@ -90,7 +90,7 @@ class JoinScriptTest {
     }
 
     @Test
-    void startsTheEngineBySystemdWhereThatManagesIt() throws Exception {
+    void startsVcsBySystemdWhereThatManagesIt() throws Exception {
         file("engine", "EXITED\n");
         program(
                 "systemctl",
@@ -99,10 +99,10 @@ class JoinScriptTest {
         assertJoinsBy("systemctl --no-block start vcs", "hagrp -online cvm -sys vx1");
     }
 
-    /** After hastop, systemd may still report the unit as active, and would start nothing. */
+    /** The unit still counts as active after hastop (0), does not exist (4), or is inactive (3) and fails to start. */
     @ParameterizedTest
     @ValueSource(strings = {"exit 0", "exit 4", "[ $1 = status ] && exit 3; exit 5"})
-    void startsTheEngineItselfWhereSystemdDoesNot(String systemctl) throws Exception {
+    void startsVcsItselfWhereSystemdDoesNot(String systemctl) throws Exception {
         file("engine", "EXITED\n");
         program("systemctl", systemctl);
         program("hastart", "echo hastart >> \"$home/effects\"; echo RUNNING > \"$home/engine\"");
@@ -111,7 +111,7 @@ class JoinScriptTest {
     }
 
     @Test
-    void leavesAnEngineAloneThatJoinsByItself() throws Exception {
+    void leavesVcsAloneIfItJoinsByItself() throws Exception {
         file("group", "OFFLINE|STARTING\n");
         assertThat(join()).isZero();
         file("group", "ONLINE\n");
@@ -120,8 +120,9 @@ class JoinScriptTest {
         assertThat(effects()).isEmpty();
     }
 
+    /** An abort ends every process that carries the mark of the command. The stand-in for hastart logs its mark. */
     @Test
-    void marksNoDaemonAsItsOwn() throws Exception {
+    void startsVcsWithoutTheMarkOfTheCommand() throws Exception {
         file("engine", "\n");
         join();
 
@@ -129,18 +130,18 @@ class JoinScriptTest {
     }
 
     /** Returns an awk wrapper that reads the node's log files from the test's home directory. */
-    private static String awkOfTheLogsHere() throws IOException {
-        String awk = "exec " + Path.of("/usr/bin/awk").toRealPath() + " ";
+    private static String awkWithRedirectedLogs() throws IOException {
         return """
-                for last; do :; done
+                awk=%s
+                for argument; do last=$argument; done
                 case $last in
                   /var/*/engine_A.log) last=$home/engine_A.log;;
                   /var/*/vxfen.log) last=$home/vxfen.log;;
-                  *) %s"$@";;
+                  *) exec $awk "$@";;
                 esac
-                if [ "$1" = -v ]; then %s-v "$2" "$3" "$last"; else %s"$1" "$last"; fi
+                if [ "$1" = -v ]; then exec $awk -v "$2" "$3" "$last"; else exec $awk "$1" "$last"; fi
                 """
-                .formatted(awk, awk, awk);
+                .formatted(Path.of("/usr/bin/awk").toRealPath());
     }
 
     private int join() throws IOException, InterruptedException {

@@ -12,9 +12,10 @@ class StepOrderTest {
     private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.**.steps");
 
     @Test
-    void namesOnlyStepsThatThereAre() {
+    void everyStepNamedInAnOrderExists() {
         assertThat(CATALOGUE.all())
-                .anyMatch(step -> !stepsNamedIn(step.order()).isEmpty())
+                .filteredOn(step -> !stepsNamedIn(step.order()).isEmpty())
+                .isNotEmpty()
                 .allSatisfy(
                         step -> assertThat(CATALOGUE.names()).as(step.bean()).containsAll(stepsNamedIn(step.order())));
     }
@@ -29,7 +30,8 @@ class StepOrderTest {
     }
 
     @Test
-    void anExclamationMarkTurnsTheVariableAround() {
+    void aLeadingExclamationMarkNegatesDoneWhen() {
+        // the step declares doneWhen = "!nodesLeft"
         StepOrder order = CATALOGUE.find("selectNodes").orElseThrow().order();
 
         assertThat(order.done(true)).isEqualTo(Map.of("nodesLeft", "false"));

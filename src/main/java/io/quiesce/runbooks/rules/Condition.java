@@ -51,7 +51,8 @@ record Condition(Optional<AstNode> tree) {
 
     private static Optional<String> value(AstBinary node, Optional<String> left, Optional<String> right) {
         if (node.getOperator() == AstBinary.AND || node.getOperator() == AstBinary.OR) {
-            Optional<String> decisive = Optional.of(String.valueOf(node.getOperator() == AstBinary.OR));
+            // one true side decides an OR, one false side an AND; if neither side decides, both have the same value
+            Optional<String> decisive = Optional.of(node.getOperator() == AstBinary.OR ? "true" : "false");
             if (left.equals(decisive) || right.equals(decisive)) {
                 return decisive;
             }
@@ -67,7 +68,7 @@ record Condition(Optional<AstNode> tree) {
         return node.getOperator() == AstBinary.NE ? Optional.of(String.valueOf(!equal)) : Optional.empty();
     }
 
-    /** Whether the condition names one of these values without negating it. */
+    /** Whether the condition asks for one of these values: {@code x == 'force'} does, {@code x != 'force'} does not. */
     boolean asksFor(Set<String> values) {
         return tree.filter(node -> asksFor(node, values, false)).isPresent();
     }
@@ -76,10 +77,11 @@ record Condition(Optional<AstNode> tree) {
         if (node instanceof AstLiteral literal) {
             return !negated && values.contains(String.valueOf(literal.eval(null, null)));
         }
-        boolean negates = (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT)
+        boolean flips = (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT)
                 || (node instanceof AstBinary binary && binary.getOperator() == AstBinary.NE);
+        boolean childrenNegated = flips ? !negated : negated;
         return IntStream.range(0, node.getCardinality())
-                .anyMatch(place -> asksFor(child(node, place), values, negated != negates));
+                .anyMatch(place -> asksFor(child(node, place), values, childrenNegated));
     }
 
     /** Returns the variable values that follow from the condition having this outcome. */
@@ -102,10 +104,12 @@ record Condition(Optional<AstNode> tree) {
     }
 
     private static void addImplied(AstBinary node, boolean outcome, Map<String, String> implied) {
-        if (node.getOperator() == (outcome ? AstBinary.AND : AstBinary.OR)) {
+        boolean bothSidesHaveOutcome = node.getOperator() == (outcome ? AstBinary.AND : AstBinary.OR);
+        boolean sidesAreEqual = node.getOperator() == (outcome ? AstBinary.EQ : AstBinary.NE);
+        if (bothSidesHaveOutcome) {
             addImplied(child(node, 0), outcome, implied);
             addImplied(child(node, 1), outcome, implied);
-        } else if (node.getOperator() == (outcome ? AstBinary.EQ : AstBinary.NE)
+        } else if (sidesAreEqual
                 && child(node, 0) instanceof AstIdentifier variable
                 && child(node, 1) instanceof AstLiteral literal) {
             implied.put(variable.getName(), String.valueOf(literal.eval(null, null)));

@@ -33,8 +33,8 @@ final class LiveVariables {
     /** The variables that are live before each element, by process and element. */
     private final Map<String, Map<FlowNode, Set<String>>> before = new HashMap<>();
 
-    private final Map<SequenceFlow, Set<String>> read = new HashMap<>();
-    private final Map<FlowNode, Set<String>> set = new HashMap<>();
+    private final Map<SequenceFlow, Set<String>> readByFlow = new HashMap<>();
+    private final Map<FlowNode, Set<String>> writtenByNode = new HashMap<>();
     private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
     private boolean changed;
 
@@ -65,7 +65,7 @@ final class LiveVariables {
         Collections.reverse(nodes);
         for (FlowNode node : nodes) {
             Set<String> live = after(diagram, node);
-            live.removeAll(set(diagram, node));
+            live.removeAll(writtenBy(diagram, node));
             live.addAll(within(diagram, node));
             diagram.boundariesOf(node).forEach(event -> live.addAll(at(diagram, event)));
             changed |= before.computeIfAbsent(diagram.id(), any -> new HashMap<>())
@@ -78,7 +78,7 @@ final class LiveVariables {
     Set<String> after(Diagram diagram, FlowNode node) {
         Set<String> live = new HashSet<>();
         diagram.after(node).forEach(next -> live.addAll(at(diagram, next)));
-        diagram.flowsFrom(node).forEach(flow -> live.addAll(read(flow)));
+        diagram.flowsFrom(node).forEach(flow -> live.addAll(readBy(flow)));
         if (node instanceof EndEvent) {
             live.addAll(afterScope(diagram, node.getParentElement()));
         }
@@ -91,6 +91,11 @@ final class LiveVariables {
                     ? afterScope(diagram, inner.getParentElement())
                     : afterAnyExit(diagram, inner);
         }
+        return readByCallers(diagram);
+    }
+
+    /** Returns the variables that a caller maps out of this process and may read afterwards. */
+    private Set<String> readByCallers(Diagram diagram) {
         Set<String> live = new HashSet<>();
         for (Located<CallActivity> call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
             Set<String> later = afterAnyExit(call.diagram(), call.element());
@@ -107,8 +112,9 @@ final class LiveVariables {
         return live;
     }
 
-    private Set<String> read(SequenceFlow flow) {
-        return read.computeIfAbsent(flow, any -> Expressions.variablesOf(flow).collect(Collectors.toSet()));
+    private Set<String> readBy(SequenceFlow flow) {
+        return readByFlow.computeIfAbsent(
+                flow, any -> Expressions.variablesOf(flow).collect(Collectors.toSet()));
     }
 
     private static Set<String> source(@Nullable String variable, @Nullable String expression) {
@@ -122,6 +128,7 @@ final class LiveVariables {
     private Set<String> within(Diagram diagram, FlowNode node) {
         Set<String> live = new HashSet<>();
         if (node instanceof ServiceTask task) {
+            // the rules read one input too, to check the order of its values
             contents.step(task)
                     .flatMap(step -> step.order().inOrder())
                     .map(input -> Diagram.inputs(task).get(input))
@@ -146,27 +153,29 @@ final class LiveVariables {
     }
 
     /** Returns the variables that an element always sets when it completes. */
-    Set<String> set(Diagram diagram, FlowNode node) {
-        return set.computeIfAbsent(node, any -> setBy(diagram, node));
+    Set<String> writtenBy(Diagram diagram, FlowNode node) {
+        return writtenByNode.computeIfAbsent(node, any -> findWritten(diagram, node));
     }
 
-    private Set<String> setBy(Diagram diagram, FlowNode node) {
-        Set<String> set = new HashSet<>();
-        Diagram.outputs(node).forEach(output -> set.add(String.valueOf(output.getCamundaName())));
+    private Set<String> findWritten(Diagram diagram, FlowNode node) {
+        Set<String> written = new HashSet<>();
+        Diagram.outputs(node).forEach(output -> written.add(String.valueOf(output.getCamundaName())));
         if (node instanceof ServiceTask task) {
-            set.addAll(contents.setBy(task));
+            written.addAll(contents.setBy(task));
         } else if (node instanceof UserTask task) {
-            set.addAll(contents.submittedBy(task.getCamundaFormRef()));
+            written.addAll(contents.submittedBy(task.getCamundaFormRef()));
         } else if (node instanceof CallActivity call) {
             Diagram.extensions(call, CamundaOut.class)
                     .map(CamundaOut::getCamundaTarget)
                     .filter(name -> name != null)
-                    .forEach(set::add);
+                    .forEach(written::add);
         } else if (node instanceof EndEvent end) {
-            if (ExtensionProperty.of(end, "sets").isPresent() || diagram.ends().anyMatch(end::equals)) {
-                set.add(Outcomes.variable(end));
+            boolean namesAVariable = ExtensionProperty.of(end, "sets").isPresent();
+            boolean endsTheProcess = diagram.ends().anyMatch(end::equals);
+            if (namesAVariable || endsTheProcess) {
+                written.add(Outcomes.variable(end));
             }
         }
-        return set;
+        return written;
     }
 }

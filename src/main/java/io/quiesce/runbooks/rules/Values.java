@@ -99,7 +99,7 @@ final class Values {
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
         return setWithin.computeIfAbsent(scope, any -> diagram.all(FlowNode.class)
                 .filter(node -> diagram.scopesAround(node).contains(scope))
-                .flatMap(node -> live.set(diagram, node).stream())
+                .flatMap(node -> live.writtenBy(diagram, node).stream())
                 .collect(Collectors.toSet()));
     }
 

@@ -14,7 +14,7 @@ import io.quiesce.work.Step;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Restores the groups, then the other mounts, each in the reverse of the order in which they were removed. */
+/** Works in the reverse order of the leave: what was unmounted last is mounted first. */
 @Described(
         name = "Mount file systems",
         version = 2,
