@@ -7,6 +7,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
@@ -16,10 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks at one node of a CVM cluster: itself, the cluster as it sees it, its shared volumes, VCS. One command.
+ * Reads the state of one node of a CVM cluster, its view of the cluster, its shared volumes and VCS in one command.
  *
- * <p>{@code vxstat} is asked for a disk group only while one of its volumes needs a resynchronisation. Its figures
- * mean nothing otherwise, and each look at each node would run one more program for each group.
+ * <p>The look runs {@code vxstat} for a disk group only while one of its volumes needs a resynchronisation. At other
+ * times the figures of {@code vxstat} mean nothing. Leaving it out saves one program call for each group.
  */
 @Sends(value = "vxclustadm -v nodestate, nidmap", source = "Veritas InfoScale 7, vxclustadm(1M)")
 @Sends(value = "vxdctl -c mode, protocolversion", source = "Veritas InfoScale 7, vxdctl(1M)")
@@ -74,11 +75,13 @@ public final class MemberLook {
 
     private static Reading<Member> member(String node, Exited exited) {
         Sections sections = Probes.withEmptyGroups(Sections.read(WHAT, exited));
-        Optional<String> basicFailure =
-                PROBES.firstFailure(sections, Set.of("nodestate", "nidmap", "mode"), Set.of("hostname"));
+        Set<String> mustRun = Set.of("nodestate", "nidmap", "mode");
+        Set<String> mustSucceed = Set.of("hostname");
+        Optional<String> basicFailure = PROBES.firstFailure(sections, mustRun, mustSucceed);
         if (basicFailure.isPresent()) {
             return new Reading.NotRead<>(basicFailure.get(), exited);
         }
+        // the state of the node decides which other probes must succeed
         MemberAnswers answers = new MemberAnswers(sections);
         Optional<String> failure = PROBES.firstFailure(sections, Set.of(), answers.requiredSections());
         return Probes.readUnless(failure, exited, () -> answers.member(node));
@@ -106,11 +109,12 @@ public final class MemberLook {
     }
 
     private static Reading<Vcs> groups(Exited exited) {
-        Sections sections = Sections.read("the look at the service groups", exited);
-        Set<String> needed = new HashSet<>(
-                VcsAnswers.requiredSections(Probes.only(sections, "the look at the service groups", "summary")));
-        needed.add("summary");
-        Optional<String> failure = VCS.firstFailure(sections, Set.of(), needed);
+        String what = "the look at the service groups";
+        Sections sections = Sections.read(what, exited);
+        Section summary = Probes.only(sections, what, "summary");
+        Set<String> mustSucceed = new HashSet<>(VcsAnswers.requiredSections(summary));
+        mustSucceed.add("summary");
+        Optional<String> failure = VCS.firstFailure(sections, Set.of(), mustSucceed);
         return Probes.readUnless(failure, exited, () -> VcsAnswers.read(sections));
     }
 

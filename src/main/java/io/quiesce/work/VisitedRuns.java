@@ -1,6 +1,5 @@
 package io.quiesce.work;
 
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,8 +7,10 @@ import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
 /**
- * The active runs that this JVM has worked on. For each run, remembers the acts of cancelled steps that it has tried to
- * stop. A silent node thus delays the run only once. Thread-safe.
+ * The active runs that this JVM has worked on. Thread-safe.
+ *
+ * <p>A cancelled step may leave an act running on a node. The next step tries to stop that act and records the attempt
+ * here. Later steps skip the act, so they do not wait again for a node that does not answer.
  */
 @Component
 final class VisitedRuns {
@@ -32,8 +33,8 @@ final class VisitedRuns {
 
     /** Forgets the runs that have ended. {@code goingOn} filters a set of run ids down to the active runs. */
     void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
-        Set<String> over = new HashSet<>(tried.keySet());
-        over.removeAll(goingOn.apply(Set.copyOf(over)));
-        tried.keySet().removeAll(over);
+        Set<String> known = rootIds();
+        Set<String> active = goingOn.apply(known);
+        known.stream().filter(rootId -> !active.contains(rootId)).forEach(tried::remove);
     }
 }

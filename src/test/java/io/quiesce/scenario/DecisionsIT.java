@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class DecisionsIT extends ScenarioIT {
 
     @Test
-    void waitsForADeafMachineAndThenLeavesAllAsItIs() {
+    void abandoningTheWaitForADeafMachineLeavesItAndTheNodesOn() {
         hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
         Run run = start(Run.with(SHUTDOWN, "drainLimit", "PT2S"));
         run.approve();
@@ -88,9 +88,9 @@ class DecisionsIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
     }
 
-    /** A guest that somebody started there meanwhile would lose its power. */
+    /** Without libvirt, the run cannot see a newly started machine. A shutdown of its node would cut its power. */
     @Test
-    void skippedExtrasStayOnAfterALibvirtDiedInTheFlush() {
+    void extraNodesStayOnIfLibvirtDiesDuringTheFlushAndAPersonSkips() {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
         Run run = startAndApprove();
         run.awaitTask("Task_DecideLongFlush");
@@ -108,7 +108,7 @@ class DecisionsIT extends ScenarioIT {
     }
 
     @Test
-    void leavesAnExtraOnIfAPersonSaysSoAndStopsAtAMasterThatDoesNotGo() {
+    void aPersonMaySkipAStuckExtraNodeAndAbandonAtAStuckMaster() {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
         hosts.fault("ovs-m3", "ignores-shutdown", Map.of());
         Run run = startAndApprove();

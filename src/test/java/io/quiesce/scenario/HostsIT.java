@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostsIT extends ScenarioIT {
 
     private static final Map<String, Object> ALL = Map.of("cluster", "hosts-lab", "reason", "power work");
-    private static final String CLIENTS =
+    private static final String COUNT_CLIENTS =
             "runuser -u postgres -- psql -Atc \"select count(*) from pg_stat_activity where"
                     + " backend_type = 'client backend' and pid <> pg_backend_pid()\"";
 
@@ -43,9 +43,9 @@ class HostsIT extends ScenarioIT {
         assertEnd(run, end);
     }
 
-    private void awaitTheClient() {
+    private void awaitLedgerConnected() {
         await().atMost(Duration.ofSeconds(20))
-                .until(() -> byHand("db-1", CLIENTS).equals("1\n"));
+                .until(() -> byHand("db-1", COUNT_CLIENTS).equals("1\n"));
     }
 
     @Test
@@ -63,7 +63,7 @@ class HostsIT extends ScenarioIT {
 
         assertThat(hosts.off()).isEmpty();
         assertThat(byHand("db-1", "systemctl is-active ledger")).isEqualTo("active\n");
-        awaitTheClient();
+        awaitLedgerConnected();
     }
 
     @Test
@@ -104,19 +104,20 @@ class HostsIT extends ScenarioIT {
         assertEnd(shutdown, "End_ShutdownAbandoned");
         hosts.mend("db-2", "ignores-shutdown");
 
-        // as on a broken link, every retry is lost too
+        // db-1 loses every command about ledger, so two restarts fail to start it
         hosts.fault("db-1", "drops-line", Map.of("match", "ledger", "when", "before", "count", 1000));
-        Run without = shutdown.next("hosts-restart");
-        without.approve();
-        without.resolveFailure("db-1: ", "skip");
-        assertEnd(without, "End_HostsAreBack");
-        Run restart = approvedRun("hosts-restart");
-        restart.resolveFailure("db-1: ", "abandon");
-        assertEnd(restart, "End_RestartAbandoned");
+        Run skipping = shutdown.next("hosts-restart");
+        skipping.approve();
+        skipping.resolveFailure("db-1: ", "skip");
+        assertEnd(skipping, "End_HostsAreBack");
+        Run abandoned = approvedRun("hosts-restart");
+        abandoned.resolveFailure("db-1: ", "abandon");
+        assertEnd(abandoned, "End_RestartAbandoned");
 
+        // the third restart still knows that it must start ledger
         hosts.mend("db-1", "drops-line");
         assertEnd(approvedRun("hosts-restart"), "End_HostsAreBack");
-        awaitTheClient();
+        awaitLedgerConnected();
     }
 
     @Tag("matrix")

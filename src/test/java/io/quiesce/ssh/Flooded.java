@@ -28,12 +28,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends one command to many nodes at once and keeps their answers. It is a separate process so that its heap can be
- * limited. Any number of node names share the lab's nodes, each with its own session.
+ * limited. The lab has few nodes, so several targets may point to the same one. Each target has its own session.
  *
- * <p>Arguments: inventory, node count, {@code read} or {@code act}, deadline in seconds, command line. Prints a line
- * per node, and how long a short command on another node took meanwhile.
+ * <p>Arguments: inventory, target count, {@code read} or {@code act}, deadline in seconds, command line. Prints a line
+ * per target, and how long a short command on another node took meanwhile.
  */
 final class Flooded {
+
+    private static final Target QUIET = new Target("quiet", "n");
 
     private Flooded() {}
 
@@ -44,35 +46,17 @@ final class Flooded {
         Command flood = args[2].equals("act")
                 ? Command.act("flood", args[4], deadline)
                 : Command.read("flood", args[4], deadline);
-        Map<Target, Node> nodes = new HashMap<>();
-        List<Node> real = inventory.clusters().stream()
-                .map(Cluster::nodes)
-                .flatMap(Collection::stream)
-                .toList();
-        for (int i = 0; i < count; i++) {
-            nodes.put(new Target("flood", "n" + i), real.get(1 + i % (real.size() - 1)));
-        }
-        Target quiet = new Target("quiet", "n");
-        nodes.put(quiet, real.get(0));
+        Map<Target, Node> nodes = assignNodes(inventory, count);
         ExecutorService threads = Executors.newFixedThreadPool(count + 1);
         long begin = System.nanoTime();
         try (SshCommandRunner runner =
                 new SshCommandRunner(target -> Optional.ofNullable(nodes.get(target)), SshSettings.DEFAULTS)) {
             List<Target> flooding = nodes.keySet().stream()
-                    .filter(target -> !target.equals(quiet))
+                    .filter(target -> !target.equals(QUIET))
                     .toList();
             Future<Map<Target, CommandResult>> all = threads.submit(
                     () -> new FanOut(threads, count).over(flooding, target -> runner.run(target, flood)));
-            List<Long> millis = new ArrayList<>();
-            do {
-                long asked = System.nanoTime();
-                CommandResult answer = runner.run(quiet, Command.read("quiet-" + millis.size(), "echo yes", deadline));
-                if (!(answer instanceof Exited exited) || !exited.ok()) {
-                    throw new AssertionError(answer);
-                }
-                millis.add((System.nanoTime() - asked) / 1_000_000);
-                LockSupport.parkNanos(20_000_000);
-            } while (!all.isDone());
+            List<Long> millis = timeQuietNode(runner, deadline, all);
             all.get().values().forEach(Flooded::show);
             Collections.sort(millis);
             System.out.printf(
@@ -86,10 +70,44 @@ final class Flooded {
         }
     }
 
+    /** Gives the lab's first node to {@link #QUIET}. The flooding targets take the other nodes in turn. */
+    private static Map<Target, Node> assignNodes(Inventory inventory, int count) {
+        List<Node> labNodes = inventory.clusters().stream()
+                .map(Cluster::nodes)
+                .flatMap(Collection::stream)
+                .toList();
+        Map<Target, Node> nodes = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            nodes.put(new Target("flood", "n" + i), labNodes.get(1 + i % (labNodes.size() - 1)));
+        }
+        nodes.put(QUIET, labNodes.get(0));
+        return nodes;
+    }
+
+    /** Repeats a short command on the quiet node until the flood ends. Returns the milliseconds that each one took. */
+    private static List<Long> timeQuietNode(SshCommandRunner runner, Duration deadline, Future<?> flood) {
+        List<Long> millis = new ArrayList<>();
+        do {
+            long asked = System.nanoTime();
+            CommandResult answer = runner.run(QUIET, Command.read("quiet-" + millis.size(), "echo yes", deadline));
+            if (!(answer instanceof Exited exited) || !exited.ok()) {
+                throw new AssertionError(answer);
+            }
+            millis.add((System.nanoTime() - asked) / 1_000_000);
+            LockSupport.parkNanos(20_000_000);
+        } while (!flood.isDone());
+        return millis;
+    }
+
+    private static Output outputOf(CommandResult result) {
+        if (result instanceof Exited exited) {
+            return exited.out();
+        }
+        return result instanceof CommandResult.TimedOut late ? late.out() : Output.EMPTY;
+    }
+
     private static void show(CommandResult result) {
-        Output out = result instanceof Exited exited
-                ? exited.out()
-                : result instanceof CommandResult.TimedOut late ? late.out() : Output.EMPTY;
+        Output out = outputOf(result);
         System.out.printf(
                 "node %s bytes=%d kept=%d truncated=%s lines=%d different=%d%n",
                 result.getClass().getSimpleName(),

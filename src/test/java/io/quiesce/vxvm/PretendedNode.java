@@ -30,11 +30,11 @@ final class PretendedNode implements CommandRunner {
         return script(program, "cat /answers/%s\nexit %d".formatted(program, code));
     }
 
-    /** Adds a program with this script, which may print {@code answers/NAME} from the node's directory. */
+    /** Adds a program that records its call for {@link #asked} and then runs this shell code. */
     PretendedNode script(String program, String body) {
-        String note = "{ printf '%s' " + program + "; for a; do printf ' <%s>' \"$a\"; done; printf '\\n'; } >> "
-                + host.root + "/asked\n";
-        host.program(program, note + body);
+        String printCall = "printf '%s' " + program + "; for a; do printf ' <%s>' \"$a\"; done; printf '\\n'";
+        String recordCall = "{ " + printCall + "; } >> " + host.root + "/asked\n";
+        host.program(program, recordCall + body);
         return this;
     }
 
