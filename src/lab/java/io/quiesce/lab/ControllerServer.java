@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTPS server of one management controller. It answers whether the machine is on or off. */
+/** The HTTPS server of one management controller. It keeps answering while the machine is off. */
 final class ControllerServer {
 
     private static final Logger log = LoggerFactory.getLogger(ControllerServer.class);
 
-    /** DSP0268 allows 30 s to a day. Most controllers default to half an hour. */
+    /** Most controllers end an idle session after half an hour. Redfish (DSP0268) allows from 30 s to a day. */
     private static final long SESSION_IDLE_MILLIS = 1_800_000;
 
     private static final int MOST_BODY_BYTES = 64 * 1024;

@@ -7,7 +7,8 @@ import java.util.Set;
  * The state that a member of an Arakoon cluster reports.
  *
  * @param proved false if the state was inferred from {@code --who-master}, as it is for an older Arakoon
- * @param said Arakoon's name for the state, or why there is none; the leader's name if {@code proved} is false
+ * @param said Arakoon's name for the state. If the command failed, this is the reason. If {@code proved} is false, this
+ *     is the name of the master.
  */
 public record MemberState(PaxosStanding standing, boolean proved, String said) {
 
@@ -36,8 +37,9 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
             "Master_consensus",
             "Master_dictate");
 
-    private static final String LEADS = "master ";
-    private static final String FOLLOWS = "follows ";
+    // the script in Arakoon.java puts one of these before the name that --who-master prints
+    private static final String MASTER_PREFIX = "master ";
+    private static final String FOLLOWER_PREFIX = "follows ";
 
     /** Parses the answer to {@code --node-state}, or to the fallback {@code --who-master}. */
     static MemberState of(Section answer) {
@@ -46,21 +48,22 @@ public record MemberState(PaxosStanding standing, boolean proved, String said) {
             return new MemberState(PaxosStanding.UNKNOWN, true, failure(answer, text));
         }
         // use the last line, because a library may have printed warnings first
-        String word = text.substring(text.lastIndexOf('\n') + 1);
-        if (word.startsWith(LEADS)) {
-            return new MemberState(PaxosStanding.LEADS, false, word.substring(LEADS.length()));
+        String line = text.substring(text.lastIndexOf('\n') + 1);
+        if (line.startsWith(MASTER_PREFIX)) {
+            return new MemberState(PaxosStanding.LEADS, false, line.substring(MASTER_PREFIX.length()));
         }
-        if (word.startsWith(FOLLOWS)) {
-            return new MemberState(PaxosStanding.FOLLOWS, false, word.substring(FOLLOWS.length()));
+        if (line.startsWith(FOLLOWER_PREFIX)) {
+            return new MemberState(PaxosStanding.FOLLOWS, false, line.substring(FOLLOWER_PREFIX.length()));
         }
-        return new MemberState(standing(word), true, word.isEmpty() ? "no word" : word);
+        return new MemberState(standing(line), true, line.isEmpty() ? "no word" : line);
     }
 
-    /** Explains a failure. The client first looks up the configuration store's master, and exits if there is none. */
+    /** Says why the {@code arakoon} command failed. */
     private static String failure(Section answer, String text) {
         if (answer.killed()) {
             return "no answer in time";
         }
+        // arakoon first fetches the member's configuration from the store; it exits if the store has no master
         return text.contains("MasterLookupResult")
                 ? "its configuration lies in the configuration store, which has no master (%s)".formatted(text)
                 : "exit code " + answer.code() + ": " + text;

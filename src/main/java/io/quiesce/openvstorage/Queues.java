@@ -45,7 +45,7 @@ public final class Queues {
         this.runner = runner;
     }
 
-    /** Takes a sample; of interest on masters only. */
+    /** Takes a sample. The target should be a master, because only masters run RabbitMQ. */
     public Reading<QueueSample> sample(Target target) {
         return Reading.of(runner.run(target, Command.read("rabbitmq-queues", SCRIPT, DEADLINE)), Queues::read);
     }
@@ -102,7 +102,7 @@ public final class Queues {
         return state instanceof RabbitState.NotAllowed notAllowed ? notAllowed.why() : state.toString();
     }
 
-    /** Names may hold blanks; the columns are separated by tabs, with a header of their names in some versions. */
+    /** Parses one queue a line. A queue's name may contain spaces. Some RabbitMQ versions print a header line first. */
     private static QueueSample ofLines(String out) {
         Map<String, Long> messages = new TreeMap<>();
         Set<String> uncounted = new TreeSet<>();

@@ -4,10 +4,10 @@ import io.quiesce.plan.Finding;
 import java.util.List;
 
 /**
- * The acts that a diagram defines itself, listed for approval. Pure.
+ * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
  *
  * @param rows one for each command that changes something, in the order of the flows
- * @param findings findings about these acts, such as why one cannot be carried out
+ * @param findings findings about these commands, such as why one cannot be carried out
  */
 record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
 

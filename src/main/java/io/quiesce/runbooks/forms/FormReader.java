@@ -40,7 +40,7 @@ public final class FormReader {
         private final Feel feel;
         private final List<FormPart> parts = new ArrayList<>();
         private final List<FormField> fields = new ArrayList<>();
-        private final Map<String, String> explained = new TreeMap<>();
+        private final Map<String, String> costByChoice = new TreeMap<>();
         private List<FormOption> options = List.of();
         private String title = "";
         private String comment = "";
@@ -89,14 +89,12 @@ public final class FormReader {
             }
         }
 
+        /** Adds a text component. The first component that begins with a heading gives the form its title. */
         private void text(String template) {
             List<String> names =
                     options.stream().map(option -> name(option.label())).toList();
             Explained text = Explained.of(template, names);
-            text.choices().forEach((choice, markup) -> {
-                String cost = String.join(" ", FormText.paragraphs(markup, feel));
-                explained.merge(choice, cost, (one, more) -> one + " " + more);
-            });
+            text.choices().forEach(this::addCost);
             List<String> lines = new ArrayList<>(FormText.paragraphs(text.rest(), feel));
             if (title.isEmpty() && text.rest().startsWith("#") && !lines.isEmpty()) {
                 title = lines.remove(0);
@@ -104,6 +102,12 @@ public final class FormReader {
             if (!lines.isEmpty()) {
                 parts.add(new FormPart(FormPartKind.text, "", lines));
             }
+        }
+
+        /** Keeps what a text says about a choice. {@link #choice} later adds it to the cost of that choice. */
+        private void addCost(String choice, String markup) {
+            String cost = String.join(" ", FormText.paragraphs(markup, feel));
+            costByChoice.merge(choice, cost, (one, more) -> one + " " + more);
         }
 
         /** Takes the first line as the label of the output, which is how the shipped forms are written. */
@@ -182,11 +186,13 @@ public final class FormReader {
             return options;
         }
 
+        /** Splits a label of the form "name: cost". Adds to the cost what the form's texts say about the choice. */
         private FormChoice choice(FormOption option) {
             String name = name(option.label());
             String afterName = option.label().substring(name.length());
             String inLabel = afterName.replaceFirst("^:", "").strip();
-            String cost = Stream.of(inLabel, explained.getOrDefault(Explained.key(name), ""))
+            String inTexts = costByChoice.getOrDefault(Explained.key(name), "");
+            String cost = Stream.of(inLabel, inTexts)
                     .filter(text -> !text.isEmpty())
                     .map(FormPass::sentence)
                     .collect(Collectors.joining(" "));

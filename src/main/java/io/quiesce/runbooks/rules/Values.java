@@ -78,22 +78,27 @@ final class Values {
         if (own.inputs().isEmpty() && own.outputs().isEmpty()) {
             return within;
         }
-        Map<String, String> hidden = new HashMap<>(before.known());
-        hidden.keySet().retainAll(own.inputs().keySet());
-        return within.forgetting(own.inputs().keySet())
-                .knowing(hidden)
-                .forgetting(own.outputs().keySet())
-                .knowing(values(own.outputs(), within));
+        // an input parameter hides an outer variable of the same name only until the activity ends
+        Set<String> locals = own.inputs().keySet();
+        Path outside = within.forgetting(locals).knowing(before.keeping(locals).known());
+        return outside.forgetting(own.outputs().keySet()).knowing(values(own.outputs(), within));
     }
 
-    /** Returns the path after a sub-process. */
-    Path pathAfterScope(Diagram diagram, SubProcess scope, Path before, Path after) {
-        Map<String, String> unchanged = new HashMap<>(before.known());
-        unchanged.keySet().removeAll(setWithin(diagram, scope));
-        unchanged.putAll(after.known());
-        return pathAfter(scope, before, after.knowing(unchanged))
-                .on(before.branches())
-                .behind(before);
+    /** Returns the path after a sub-process. A variable that the sub-process never sets keeps its earlier value. */
+    Path pathAfterScope(Diagram diagram, SubProcess scope, Path before, Path atEnd) {
+        Path untouched = before.forgetting(setWithin(diagram, scope));
+        Map<String, String> known = untouched.knowing(atEnd.known()).known();
+        return leave(scope, before, atEnd.knowing(known));
+    }
+
+    /** Leaves a sub-process or a call. The run is back on its earlier branches, and still owes what it has not done. */
+    private Path leave(FlowNode activity, Path before, Path within) {
+        return pathAfter(activity, before, within).on(before.branches()).behind(before);
+    }
+
+    /** Replaces all known values of a path, because a caller and a called process each have their own variables. */
+    private static Path knowingOnly(Map<String, String> known, Path path) {
+        return path.keeping(Set.of()).knowing(known);
     }
 
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
@@ -115,7 +120,7 @@ final class Values {
                         .ifPresent(value -> known.put(in.getCamundaTarget(), value));
             }
         });
-        return path.keeping(Set.of()).knowing(known);
+        return knowingOnly(known, path);
     }
 
     private Optional<String> source(@Nullable String variable, @Nullable String expression, Path path) {
@@ -125,24 +130,25 @@ final class Values {
     }
 
     /** Returns the path after a call, given the path at the end of the called process. */
-    Path pathAfterCall(CallActivity call, Path before, Path after) {
+    Path pathAfterCall(CallActivity call, Path before, Path atEnd) {
         Map<String, String> known = new HashMap<>(before.known());
         Diagram.extensions(call, CamundaOut.class)
                 .filter(out -> out.getCamundaTarget() != null)
                 .forEach(out -> {
                     known.remove(out.getCamundaTarget());
-                    source(out.getCamundaSource(), out.getCamundaSourceExpression(), after)
+                    source(out.getCamundaSource(), out.getCamundaSourceExpression(), atEnd)
                             .ifPresent(value -> known.put(out.getCamundaTarget(), value));
                 });
-        return pathAfter(call, before, after.keeping(Set.of()).knowing(known))
-                .on(before.branches())
-                .behind(before);
+        return leave(call, before, knowingOnly(known, atEnd));
     }
 
-    /** Returns the path after an end event, with the variable that the event sets. */
+    /**
+     * Returns the path after an end event, with the variable that the event's property {@code sets} assigns. If the end
+     * of a process lacks that property, the id of the event becomes the outcome.
+     */
     Path pathAfterEnd(EndEvent end, boolean isOfProcess, Path path) {
-        Optional<String> value =
-                isOfProcess ? Outcomes.value(end).or(() -> Outcomes.assignedValue(end)) : Outcomes.assignedValue(end);
+        Optional<String> assigned = Outcomes.assignedValue(end);
+        Optional<String> value = isOfProcess && assigned.isEmpty() ? Outcomes.value(end) : assigned;
         return value.map(text -> path.knowing(Map.of(Outcomes.variable(end), text)))
                 .orElse(path);
     }
