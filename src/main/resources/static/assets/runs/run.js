@@ -201,6 +201,7 @@ function isSearch() {
 // Shows the newest matches. When a search is repeated, older matches that the reader has loaded are kept.
 async function runSearch() {
   if (!isSearch()) {
+    lastFilter = null;
     commands.replace([]);
     await showCommands(latest);
     return;

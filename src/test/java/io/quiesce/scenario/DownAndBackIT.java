@@ -146,6 +146,32 @@ class DownAndBackIT extends SharedRunIT {
         pages.seesNoError();
     }
 
+    /** The page keeps its rows when it repeats a search, but only if it holds more than 100. */
+    @Test
+    void aSearchThatIsTypedAgainShowsOnlyItsMatches() {
+        assertThat(commands(restart)).isGreaterThan(100);
+        pages.logIn(port, "auditor", "lab");
+        pages.open(port, "/runs/" + restart.id());
+        WebElement text = pages.see(By.cssSelector("#command-search [name=text]"));
+        text.sendKeys("no such command");
+        pages.reads(By.id("command-count"), "0");
+        text.sendKeys(Keys.BACK_SPACE.toString().repeat("no such command".length()));
+        while (!pages.text(By.id("command-count")).equals(Long.toString(commands(restart)))) {
+            loadOlderCommands();
+        }
+
+        text.sendKeys("no such command");
+
+        pages.reads(By.id("command-count"), "0");
+    }
+
+    private void loadOlderCommands() {
+        WebElement older = pages.see(By.id("older"));
+        String before = pages.text(By.id("command-count"));
+        older.click();
+        pages.waitUntil(page -> !pages.text(By.id("command-count")).equals(before));
+    }
+
     private void seesTheInputOfALookAtTheFlush(WebElement search) {
         browser.driver().executeScript("arguments[0].reset()", search);
         pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("python2.7 - poll");
