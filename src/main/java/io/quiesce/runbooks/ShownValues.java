@@ -73,7 +73,8 @@ final class ShownValues {
     /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
     static JsonNode forceTargets(VariableScope task) {
         return TARGETS_OF_FORCE.stream()
-                .map(path -> variable(task, TaskForm.variableOf(path)).at(pointer(path).tail()))
+                .map(path -> variable(task, TaskForm.variableOf(path))
+                        .at(pointer(path).tail()))
                 .filter(JsonNode::isArray)
                 .findFirst()
                 .orElseGet(Json::array);

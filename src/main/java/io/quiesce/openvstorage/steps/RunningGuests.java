@@ -56,7 +56,7 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
         plan.masters().stream().map(NodeToPowerOff::node).forEach(names::add);
         plan.machines().stream().map(MachineToStop::node).forEach(names::add);
         names.removeIf(leftOut);
-        return Target.listOf(plan.cluster(), List.copyOf(names));
+        return Target.listOf(plan.cluster(), names);
     }
 
     RunningGuests only(Set<String> names) {
