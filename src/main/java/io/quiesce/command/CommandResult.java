@@ -43,8 +43,18 @@ public sealed interface CommandResult {
      */
     record TimedOut(Duration after, Output out, Output err, int left) implements CommandResult {}
 
-    /** The command was sent, but the connection broke or no exit code was left. Its effect is unknown. */
-    record ConnectionLost(String why, Output out, Output err) implements CommandResult {}
+    /**
+     * The command was sent, but the connection broke or no exit code was left. Its effect is unknown.
+     *
+     * @param hasEnded whether the node reported that the command no longer runs
+     */
+    record ConnectionLost(String why, Output out, Output err, boolean hasEnded) implements CommandResult {
+
+        /** For a command that may still be running. */
+        public ConnectionLost(String why, Output out, Output err) {
+            this(why, out, err, false);
+        }
+    }
 
     /** Why a command was not started. */
     enum Reason {

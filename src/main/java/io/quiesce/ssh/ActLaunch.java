@@ -56,9 +56,9 @@ record ActLaunch(Command command, boolean sudo) {
             return stillRunning(reply);
         }
         if (status instanceof LaunchReply.Lost) {
-            return unknownEffect(
-                    reply,
-                    "the command was started and ended without an exit code: it was killed or the node was switched off");
+            String why =
+                    "the command was started and ended without an exit code: it was killed or the node was switched off";
+            return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY, true);
         }
         if (status instanceof LaunchReply.ActExited ended) {
             return new Exited(ended.code(), ended.out(), ended.err());

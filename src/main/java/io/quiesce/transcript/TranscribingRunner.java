@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * The runner of one piece of work. Gives each command its full id and a transcript line before sending it.
  *
  * <p>Callers pass short ids. A repeated read or power request gets a numeric suffix. An act keeps its id, so the node
- * runs it only once until {@link #forgetActs} is called.
+ * runs it only once until {@link #forgetActs} is called. A full id stays as it is, and attaches to the act of an
+ * earlier piece of work.
  */
 public final class TranscribingRunner implements CommandRunner {
 
@@ -64,6 +65,9 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     private String id(Target target, Command command) {
+        if (command.id().startsWith(Origin.runPrefix(origin.rootId()))) {
+            return command.id();
+        }
         String id = origin.prefix(target.node()) + command.id();
         if (command.kind().isAct()) {
             return id;
