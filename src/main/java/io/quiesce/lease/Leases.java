@@ -9,7 +9,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DuplicateKeyException;
@@ -22,17 +21,11 @@ public final class Leases {
 
     private final JdbcClient jdbc;
     private final Transcript transcript;
-    private final ObjectProvider<RuntimeService> runtime;
     private final ObjectProvider<RepositoryService> repository;
 
-    Leases(
-            JdbcClient jdbc,
-            Transcript transcript,
-            ObjectProvider<RuntimeService> runtime,
-            ObjectProvider<RepositoryService> repository) {
+    Leases(JdbcClient jdbc, Transcript transcript, ObjectProvider<RepositoryService> repository) {
         this.jdbc = jdbc;
         this.transcript = transcript;
-        this.runtime = runtime;
         this.repository = repository;
     }
 
@@ -149,8 +142,9 @@ public final class Leases {
 
     /** Whether the engine still has the run. A lease can outlive its run. */
     public boolean runExists(String rootId) {
-        RuntimeService engine = runtime.getObject();
-        return engine.createProcessInstanceQuery().processInstanceId(rootId).count() > 0;
+        // the engine's own query would hide the runs that the caller may not see
+        String sql = "select count(*) from ACT_RU_EXECUTION where ID_ = ?";
+        return jdbc.sql(sql).param(rootId).query(Long.class).single() > 0;
     }
 
     private String runbookName(String runbook) {

@@ -32,6 +32,12 @@ public final class Power {
         this.runner = runner;
     }
 
+    /** Whether the command asks a BMC to change the power state. An unknown request counts as a change. */
+    public static boolean isChange(Command command) {
+        return command.kind() == Command.Kind.POWER
+                && PowerRequest.of(command.line()).filter(PowerRequest::isRead).isEmpty();
+    }
+
     /** Reads a node's power state. Returns {@link PowerUnknown} on any failure, or without a readable control. */
     public PowerState read(Target target) {
         return state(run(target, PowerRequest.STATE));

@@ -11,4 +11,9 @@ public interface ActGuard {
      * @param rootId the run that the step belongs to
      */
     CommandRunner guarded(String rootId, CommandRunner runner);
+
+    /** Wraps the runner of the assignment for one execution of a step. */
+    default CommandRunner guarded(Assignment assignment, Step step) {
+        return guarded(assignment.rootId(), assignment.runner());
+    }
 }

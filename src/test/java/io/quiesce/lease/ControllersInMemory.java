@@ -5,7 +5,6 @@ import java.time.Clock;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -35,11 +34,7 @@ public final class ControllersInMemory {
 
     public Leases leases() {
         DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
-        return new Leases(
-                jdbc,
-                transcript,
-                noEngine.getBeanProvider(RuntimeService.class),
-                noEngine.getBeanProvider(RepositoryService.class));
+        return new Leases(jdbc, transcript, noEngine.getBeanProvider(RepositoryService.class));
     }
 
     /** Gives a run the lease on this cluster. */
