@@ -5,6 +5,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Role;
+import io.quiesce.plan.Naming;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
  */
 public final class Comparison {
 
+    private static final int MAX_NAMED = 5;
     private static final String RUNNING = "running";
     private static final String NOT_RUNNING = "not running";
 
@@ -144,7 +146,7 @@ public final class Comparison {
     }
 
     private static String runningText(List<String> ran) {
-        return ran.isEmpty() ? "none running" : SurveySentences.firstFew(ran) + " running";
+        return ran.isEmpty() ? "none running" : Naming.firstFew(ran, MAX_NAMED) + " running";
     }
 
     private void compareMachines(String node, List<String> ran, MachineListing listed) {

@@ -57,7 +57,7 @@ public final class RestartFindings {
         if (usedBy.isPresent()) {
             findings.add(needsConsent(cluster.name(), RestartPlanSentences.restoredBefore(usedBy.get())));
         } else if (!shutdown.unflushed().isEmpty()) {
-            findings.add(informs(SurveySentences.firstFew(shutdown.unflushed()), RestartPlanSentences.UNFLUSHED));
+            findings.add(informs(SurveySentences.listed(shutdown.unflushed()), RestartPlanSentences.UNFLUSHED));
         }
         checkMastersWentOff(shutdown);
         checkNodesAreInInventory(shutdown);

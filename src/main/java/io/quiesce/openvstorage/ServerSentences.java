@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage;
 
-import static io.quiesce.openvstorage.SurveySentences.firstFew;
+import static io.quiesce.openvstorage.SurveySentences.listed;
 
 import io.quiesce.command.Target;
 import io.quiesce.plan.Naming;
@@ -26,7 +26,7 @@ final class ServerSentences {
                 .formatted(
                         Naming.counted(running.size(), "virtual machine"),
                         Naming.verb(running.size(), "runs", "run"),
-                        firstFew(running, VirtualMachine::name));
+                        listed(running, VirtualMachine::name));
     }
 
     static String otherNodeUnread(String why) {
@@ -53,12 +53,12 @@ final class ServerSentences {
     }
 
     static String arakoonTooOld(Set<String> nodes) {
-        return "Arakoon is too old to say whether a member still catches up: " + firstFew(new TreeSet<>(nodes))
+        return "Arakoon is too old to say whether a member still catches up: " + listed(new TreeSet<>(nodes))
                 + ". Make sure that none was started lately.";
     }
 
     static String secondCopyUnknown(List<String> reasons) {
-        return "Whether recent writes of other nodes have a second copy is not known: " + firstFew(reasons) + ".";
+        return "Whether recent writes of other nodes have a second copy is not known: " + listed(reasons) + ".";
     }
 
     static String onlyCopy(Survey survey, Target server, List<Volume> volumes, List<String> silentOwners) {
@@ -96,7 +96,7 @@ final class ServerSentences {
 
     private static String names(Survey survey, List<Volume> volumes) {
         Map<String, String> disks = survey.diskNames();
-        return firstFew(volumes, volume -> disks.getOrDefault(volume.key(), volume.key()) + trouble(volume));
+        return listed(volumes, volume -> disks.getOrDefault(volume.key(), volume.key()) + trouble(volume));
     }
 
     private static String trouble(Volume volume) {

@@ -29,8 +29,6 @@ final class SurveySentences {
     static final String NO_MASTER = "No node says that it is a master.";
     static final String NO_VIRSH = "There is no virsh on the node: virtual machines could not be looked for.";
 
-    private static final int MOST_NAMED = 5;
-
     private SurveySentences() {}
 
     static String nodeUnread(String why) {
@@ -47,7 +45,7 @@ final class SurveySentences {
     }
 
     static String notRunning(List<ServiceUnit> units) {
-        return "Not running: " + firstFew(units, unit -> unit.name() + " (" + unit.state() + ")") + ".";
+        return "Not running: " + listed(units, unit -> unit.name() + " (" + unit.state() + ")") + ".";
     }
 
     static String vpoolNotInInventory(String vpool) {
@@ -97,11 +95,11 @@ final class SurveySentences {
     }
 
     static String leaderless(Set<String> troubles) {
-        return "The cluster has no master" + (troubles.isEmpty() ? "" : "; " + firstFew(troubles)) + ".";
+        return "The cluster has no master" + (troubles.isEmpty() ? "" : "; " + listed(troubles)) + ".";
     }
 
     static String outOfStep(Set<String> troubles) {
-        return "Not every member is in step; " + firstFew(troubles) + ".";
+        return "Not every member is in step; " + listed(troubles) + ".";
     }
 
     static List<String> rabbitTroubles(Reading<RabbitState> reading) {
@@ -127,19 +125,20 @@ final class SurveySentences {
             troubles.add("RabbitMQ is partitioned: " + broker.partitions() + ".");
         }
         if (!broker.down().isEmpty()) {
-            troubles.add("RabbitMQ misses " + firstFew(broker.down()) + ".");
+            troubles.add("RabbitMQ misses " + listed(broker.down()) + ".");
         }
         if (!broker.alarms().isEmpty()) {
-            troubles.add("RabbitMQ has an alarm: " + firstFew(broker.alarms()) + ".");
+            troubles.add("RabbitMQ has an alarm: " + listed(broker.alarms()) + ".");
         }
         return troubles;
     }
 
-    static String firstFew(Collection<String> names) {
-        return Naming.firstFew(names, MOST_NAMED);
+    /** Names all of them, because an approval covers them all. Pages and forms shorten a long finding. */
+    static String listed(Collection<String> names) {
+        return String.join(", ", names);
     }
 
-    static <T> String firstFew(Collection<T> things, Function<T, String> name) {
-        return firstFew(things.stream().map(name).toList());
+    static <T> String listed(Collection<T> things, Function<T, String> name) {
+        return listed(things.stream().map(name).toList());
     }
 }

@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage;
 
-import static io.quiesce.openvstorage.SurveySentences.firstFew;
+import static io.quiesce.openvstorage.SurveySentences.listed;
 
 import io.quiesce.plan.Naming;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class VPoolSentences {
                 .formatted(
                         Naming.counted(volumes.size(), "volume"),
                         Naming.verb(volumes.size(), "is", "are"),
-                        firstFew(silentNodes),
+                        listed(silentNodes),
                         Naming.verb(volumes.size(), "it", "them"),
                         namesAndErrors(volumes, disks));
     }
@@ -43,7 +43,7 @@ final class VPoolSentences {
 
     static String dtlLags(List<Volume> volumes) {
         return "The distributed transaction log is not in step: %s."
-                .formatted(firstFew(volumes, volume -> volume.id() + " " + volume.dtl()));
+                .formatted(listed(volumes, volume -> volume.id() + " " + volume.dtl()));
     }
 
     static String nfsUnread(String why) {
@@ -51,8 +51,7 @@ final class VPoolSentences {
     }
 
     static String outsideClients(Map<String, Set<String>> usesByAddress) {
-        String clients =
-                firstFew(usesByAddress.entrySet(), use -> use.getKey() + " (" + firstFew(use.getValue()) + ")");
+        String clients = listed(usesByAddress.entrySet(), use -> use.getKey() + " (" + listed(use.getValue()) + ")");
         return "Other machines use its storage over the network: " + clients
                 + ". Stop what runs there first, or its disks go away.";
     }
@@ -60,11 +59,11 @@ final class VPoolSentences {
     static String oldSnapshots(List<Volume> volumes) {
         List<String> snapshots = new ArrayList<>();
         volumes.forEach(volume -> volume.snapshots().forEach(name -> snapshots.add(volume.id() + ": " + name)));
-        return "Snapshots of earlier runs were left behind: " + firstFew(snapshots) + ".";
+        return "Snapshots of earlier runs were left behind: " + listed(snapshots) + ".";
     }
 
     private static String namesAndErrors(List<Volume> volumes, Map<String, String> disks) {
-        return firstFew(volumes, volume -> {
+        return listed(volumes, volume -> {
             String disk = disks.get(volume.key());
             String name = disk == null ? volume.id() : disk + ", " + volume.id();
             return name + volume.why().map(error -> " (" + error + ")").orElse("");

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public record Finding(FindingSeverity severity, String subject, String text, @Nullable String kind)
         implements Comparable<Finding> {
 
+    private static final int MAX_TEXT_LENGTH = 1000;
+
     public Finding {
         if (subject.isBlank() || text.isBlank()) {
             throw new IllegalArgumentException("a finding about '%s' says '%s'".formatted(subject, text));
@@ -52,8 +54,22 @@ public record Finding(FindingSeverity severity, String subject, String text, @Nu
     public static String sentences(List<Finding> findings, int most) {
         return findings.stream()
                 .limit(most)
-                .map(finding -> finding.subject + ": " + finding.text)
+                .map(finding -> abridged(finding.subject + ": " + finding.text))
                 .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Shortens a text for a message or a form. A finding names all its objects, which may be thousands. Its end is
+     * kept, because that says what to do.
+     */
+    public static String abridged(String text) {
+        if (text.length() <= MAX_TEXT_LENGTH) {
+            return text;
+        }
+        int start = text.lastIndexOf(' ', MAX_TEXT_LENGTH / 2) + 1;
+        int end = Math.max(text.indexOf(' ', text.length() - MAX_TEXT_LENGTH / 4), text.length() - MAX_TEXT_LENGTH / 4);
+        return "%s[… %d characters left out; the run's plan page has them]%s"
+                .formatted(text.substring(0, start), end - start, text.substring(end));
     }
 
     /** The gravest first, then by subject and text. */

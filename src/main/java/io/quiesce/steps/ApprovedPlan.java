@@ -1,15 +1,13 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Canonical;
-import io.quiesce.plan.FindingSeverity;
-import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.work.Failure;
 import io.quiesce.work.StepRefused;
 import java.beans.Introspector;
@@ -74,45 +72,23 @@ public final class ApprovedPlan {
      * and everything the approver reads, such as the findings. An approval therefore applies to both.
      *
      * @param survey the step that made the plan, recorded so that the survey can be repeated
-     * @param view the plan as its form shows it
+     * @param view the stack's part of the plan, uncut
      */
-    public ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, Object view) {
+    public ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, PlanView view) {
         DrawnPlan own = drawn.of(rootId, act -> act);
-        ObjectNode form = (ObjectNode) Json.treeOf(view);
-        addToForm(own, form);
-        String viewDigest = new Canonical(form.toString()).sha256();
+        PlanView whole = DrawnPlanView.addTo(view, own);
+        String viewDigest = new Canonical(Json.write(whole)).sha256();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
+        StoredView stored = StoredView.of(whole, hash);
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
-        plans.keep(rootId, plan.cluster(), hash, PlanBody.write(plan, own, viewDigest), bean);
-        return new ShownPlan(hash, form.put("hash", hash));
+        plans.keep(rootId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);
+        return new ShownPlan(hash, stored.forForm(rootId));
     }
 
-    /**
-     * Adds the diagram's acts and findings to the lists that the forms of all releases show. If the stack has steps of
-     * its own, each act names its predecessor instead of having a number.
-     */
-    private static void addToForm(DrawnPlan own, ObjectNode form) {
-        own.findings().forEach(finding -> {
-            // the most severe findings come first
-            ArrayNode findings = form.withArray("findings");
-            int place = finding.severity() == FindingSeverity.INFORMS ? findings.size() : 0;
-            findings.insert(place, Json.treeOf(ShownFinding.of(finding)));
-        });
-        ArrayNode steps = form.withArray("steps");
-        boolean hasStackSteps = !steps.isEmpty();
-        FormRows.first(own.rows()).forEach(row -> {
-            ObjectNode step = steps.addObject();
-            if (!hasStackSteps) {
-                step.put("order", steps.size());
-            }
-            step.put("node", row.where()).put("what", row.description(hasStackSteps));
-        });
-        if (own.rows().size() > FormRows.MOST) {
-            String more = Naming.counted(own.rows().size() - FormRows.MOST, "more step");
-            String hint = "Not shown here, but covered by the approval: %s of the diagram.".formatted(more);
-            steps.addObject().put("node", "").put("what", hint);
-        }
+    /** Stores a plan whose view has only the diagram's steps. */
+    ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, java.util.Map<String, String> ignored) {
+        return keep(rootId, plan, survey, new PlanView("", "", "", "", null, null, List.of(), List.of(), null, null));
     }
 
     /** Plans of earlier releases have no digest of their view. */

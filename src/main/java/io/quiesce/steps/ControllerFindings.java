@@ -6,7 +6,6 @@ import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.command.Target;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
 import io.quiesce.steps.Ownership.Contradicted;
 import io.quiesce.steps.Ownership.OfAnother;
 import io.quiesce.steps.Ownership.Own;
@@ -26,8 +25,6 @@ import java.util.stream.Collectors;
  */
 record ControllerFindings(
         String cluster, Map<Target, Ownership> ownerships, Map<Target, String> places, Map<Target, String> silent) {
-
-    private static final int NAMED = 10;
 
     /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
     List<Finding> ofShutdown() {
@@ -49,8 +46,8 @@ record ControllerFindings(
         List<String> proved = nodes(Own.class);
         List<String> unproved = nodes(Unproved.class);
         if (!unproved.isEmpty()) {
-            String provedNames = proved.isEmpty() ? "none" : Naming.firstFew(proved, NAMED);
-            findings.add(informs(cluster, ControllerSentences.unproved(Naming.firstFew(unproved, NAMED), provedNames)));
+            String provedNames = proved.isEmpty() ? "none" : String.join(", ", proved);
+            findings.add(informs(cluster, ControllerSentences.unproved(String.join(", ", unproved), provedNames)));
         } else if (!proved.isEmpty()) {
             findings.add(informs(cluster, "Every controller is proved to be that of its node."));
         }

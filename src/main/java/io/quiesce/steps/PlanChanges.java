@@ -2,6 +2,7 @@ package io.quiesce.steps;
 
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.runbooks.approval.PlanChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.quiesce.steps;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Durations;
-import io.quiesce.json.Json;
 import io.quiesce.lease.AgreedPlan;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -86,16 +87,17 @@ final class RenewOldPlan implements Step {
     }
 
     private Outcome renew(String rootId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
-        List<PlanChange> changes = PlanChanges.between(
-                PlanBody.wholePlan(agreed.body(), survey.plan()),
-                PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan()));
+        WholePlan now = PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan());
+        List<PlanChange> changes = PlanChanges.between(PlanBody.wholePlan(agreed.body(), survey.plan()), now);
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());
             machines.approve(rootId);
         }
         transcript.note(rootId, verdict);
-        return changes.isEmpty() ? surveyed : Outcome.failed(failure(verdict), withChanges(surveyed, agreed, changes));
+        return changes.isEmpty()
+                ? surveyed
+                : Outcome.failed(failure(verdict), withChanges(rootId, now.cluster(), surveyed, agreed, changes));
     }
 
     private String verdict(AgreedPlan agreed, int changes) {
@@ -111,13 +113,14 @@ final class RenewOldPlan implements Step {
         return Failure.of(name(), text).skippedBy("Nothing can be skipped here.");
     }
 
-    /** Adds the changes to the view of the new plan. */
-    private static Outcome.Done withChanges(Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+    /** Stores the changes with the new plan, from where the next approval shows them. */
+    private Outcome.Done withChanges(
+            String rootId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+        StoredPlan plan = storedPlan(rootId);
+        StoredView view = StoredView.in(plan.body()).orElseThrow().withChanges(agreed.by(), changes);
+        plans.keep(rootId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
         Map<String, Object> shown = new HashMap<>(surveyed.shown());
-        ObjectNode view = (ObjectNode) Json.treeOf(shown.get("planView"));
-        view.put("agreedBy", agreed.by());
-        view.set("changes", Json.treeOf(FormRows.first(changes)));
-        shown.put("planView", view);
+        shown.put("planView", view.forForm(rootId));
         return new Outcome.Done(surveyed.variables(), shown);
     }
 }

@@ -1,15 +1,13 @@
 package io.quiesce.steps;
 
-import io.quiesce.basics.Durations;
-import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.DeployedDiagram.Drawn;
+import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.Outcome;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -61,7 +59,8 @@ final class SurveyHosts implements PlanSurvey {
         boolean mayBeOff = mayBeOff(assignment);
         List<Finding> findings = inspection.findings(assignment, scope, drawn.acts(), mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
-        ShownPlan shown = plans.keep(rootId, surveyed, this, view(scope.lease(), drawn.name(), surveyed));
+        String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
+        ShownPlan shown = plans.keep(rootId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -74,17 +73,5 @@ final class SurveyHosts implements PlanSurvey {
         return plans.latest(assignment.rootId(), SurveyedDiagram.class)
                 .map(SurveyedDiagram::mayBeOff)
                 .orElse(false);
-    }
-
-    /** The plan as its form shows it. {@link ApprovedPlan} adds the steps. */
-    record DrawnView(String title, String reason, String startedBy, String drainLimit, List<ShownFinding> findings) {}
-
-    private static DrawnView view(Lease lease, String runbookName, SurveyedDiagram plan) {
-        return new DrawnView(
-                "%s, %s".formatted(runbookName, plan.cluster()),
-                lease.reason(),
-                lease.person(),
-                Durations.text(Duration.parse(lease.setting("drainLimit"))),
-                FormRows.first(plan.findings()).stream().map(ShownFinding::of).toList());
     }
 }

@@ -66,7 +66,7 @@ final class CvmSentences {
 
     static String groupsDisabled(Collection<String> groups) {
         return "Shared disk groups are disabled here, so vxconfigd has lost its master: %s."
-                .formatted(firstFew(groups));
+                .formatted(String.join(", ", groups));
     }
 
     static String jeopardy(Collection<String> witnesses) {

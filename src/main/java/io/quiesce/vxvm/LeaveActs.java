@@ -1,6 +1,7 @@
 package io.quiesce.vxvm;
 
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.StepKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,19 +15,20 @@ final class LeaveActs {
         String node = plan.node();
         List<PlannedAct> acts = new ArrayList<>();
         halting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
-        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume"));
+        acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait));
         for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point()));
         }
         unmounting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
-        acts.add(new PlannedAct(node, "prove every volume of every shared disk group closed"));
+        acts.add(new PlannedAct(node, "prove every volume of every shared disk group closed").ofKind(StepKind.check));
         if (!plan.newMaster().isEmpty()) {
             acts.add(new PlannedAct(plan.newMaster(), "take over the master role"));
         }
         String how = plan.actor() == Actor.VCS ? ": VCS takes the group %s offline".formatted(plan.cvmGroup()) : "";
         acts.add(new PlannedAct(node, "leave the cluster%s; from here on there is no way back".formatted(how)));
         String survivors = String.join(", ", plan.survivors());
-        acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left"));
+        acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left")
+                .ofKind(StepKind.check));
         return List.copyOf(acts);
     }
 

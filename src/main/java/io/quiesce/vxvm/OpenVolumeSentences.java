@@ -38,7 +38,7 @@ final class OpenVolumeSentences {
         String whoUses = count == 1 ? "A program uses" : count + " programs use";
         return ("%s the volume: %s. The node does not leave before %s let go. The run stops only the service groups and"
                         + " applications of this plan: stop any other program yourself.")
-                .formatted(whoUses, CvmSentences.firstFew(programs), Naming.verb(count, "it has", "they have"));
+                .formatted(whoUses, String.join(", ", programs), Naming.verb(count, "it has", "they have"));
     }
 
     static String unmountedByRun(ClusterMount mount) {

@@ -28,7 +28,7 @@ final class VcsSentences {
     static String deportsOnOffline(Collection<String> resources) {
         return ("CVMDeportOnOffline is 1 for %s: if no other node has a volume open, its disk group is deported "
                         + "with the last mount, on all nodes.")
-                .formatted(CvmSentences.firstFew(resources));
+                .formatted(String.join(", ", resources));
     }
 
     static String cvmNotOnline(String flags) {
@@ -41,7 +41,7 @@ final class VcsSentences {
         return ("The group is CVM and has mounted %s too, as for Oracle RAC: VCS would unmount by force as the "
                         + "node leaves. Take these resources offline on this node one by one (hares -offline), those that "
                         + "depend on them first, and start again.")
-                .formatted(CvmSentences.firstFew(points));
+                .formatted(String.join(", ", points));
     }
 
     static String cvmHasPrograms(Collection<String> types) {

@@ -216,7 +216,7 @@ class SurveyFindingsTest {
         }
         survey.volumes("m1", many.toArray(Volume[]::new));
 
-        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1000 volumes", "and 995 more");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1000 volumes", "v0", "v500", "v999");
     }
 
     @Test

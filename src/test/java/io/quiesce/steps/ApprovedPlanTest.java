@@ -7,12 +7,14 @@ import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.steps.PlanFixtures.StopPlan;
 import io.quiesce.work.StepRefused;
 import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,12 +43,16 @@ class ApprovedPlanTest {
     void returnsThePlanOnlyWithTheApprovedHash() {
         StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", "It is down.")));
 
-        planHash = approved.keep(RUN, plan, LOOK, Map.of("title", "stop web")).hash();
+        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
         assertThat(approved.of(RUN, StopPlan.class)).isEqualTo(plan);
         planHash = "another";
         assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+    }
+
+    private static PlanView view(String title, PlanRow... steps) {
+        return new PlanView(title, "a test", "olga", "30 min", null, null, List.of(steps), List.of(), null, null);
     }
 
     private static DrawnRow row(String line, String after) {
@@ -60,15 +66,12 @@ class ApprovedPlanTest {
         StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", "It is up.")));
 
         ShownPlan shown = approved.keep(
-                RUN,
-                plan,
-                LOOK,
-                Map.of("steps", List.of(Map.of("order", 1, "what", "stop web")), "findings", List.of()));
+                RUN, plan, LOOK, view("stop web", new PlanRow(1, "e1", null, "stop web", StepKind.change, null)));
 
         assertThat(shown.view().at("/steps/0/what").asText()).isEqualTo("stop web");
         assertThat(shown.view().at("/steps/1").toString())
                 .isEqualTo("{\"node\":\"e1, m1, one after the other\",\"what\":\"Tell others: tell ‹who, from 'Look'›"
-                        + " (after: Approve plan; forceful; only if: Sure? yes)\"}");
+                        + " (after: Approve plan; forceful; only if: Sure? yes)\",\"kind\":\"change\"}");
         assertThat(shown.view().at("/findings/0/severity").asText()).isEqualTo("blocks");
         assertThat(PlanBody.findings(plans.of(RUN).orElseThrow().body())).hasSize(2);
     }
@@ -77,19 +80,19 @@ class ApprovedPlanTest {
     void theApprovalCoversWhatAnEditorHasAdded() {
         drawn = new DrawnPlan(List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
         StopPlan plan = new StopPlan("web", List.of());
-        planHash = approved.keep(RUN, plan, LOOK, Map.of()).hash();
+        planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
 
         assertThat(approved.of(RUN, StopPlan.class).machine()).isEqualTo("web");
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), drawn.findings());
-        assertThat(approved.keep(RUN, plan, LOOK, Map.of()).hash()).isNotEqualTo(planHash);
+        assertThat(approved.keep(RUN, plan, LOOK, view("stop web")).hash()).isNotEqualTo(planHash);
     }
 
     @Test
     void numbersTheStepsOfADiagramThatAloneSaysWhatIsDone() {
         drawn = new DrawnPlan(List.of(row("tell all", "Approve plan")), List.of());
 
-        assertThat(approved.keep(RUN, new StopPlan("web", List.of()), LOOK, Map.of())
+        assertThat(approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"))
                         .view()
                         .at("/steps/0")
                         .toString())
@@ -110,10 +113,12 @@ class ApprovedPlanTest {
     void saysHowManyActsTheFormDoesNotShow() {
         drawn = new DrawnPlan(Collections.nCopies(203, row("tell all", "")), List.of());
 
-        ShownPlan shown = approved.keep(RUN, new StopPlan("web", List.of()), LOOK, Map.of());
+        ShownPlan shown = approved.keep(RUN, new StopPlan("web", List.of()), LOOK, view("stop web"));
 
         assertThat(shown.view().at("/steps/200/what").asText())
-                .isEqualTo("Not shown here, but covered by the approval: 3 more steps of the diagram.");
+                .isEqualTo(
+                        "Not shown here, but covered by the approval: 3 more rows. The whole plan is at /runs/%s/plan",
+                        RUN);
     }
 
     /** Somebody has edited the row in the database. */

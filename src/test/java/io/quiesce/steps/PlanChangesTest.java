@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.runbooks.approval.PlanChange;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -9,6 +9,8 @@ import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.steps.PlanFixtures.StopPlan;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -66,7 +68,7 @@ class RenewOldPlanTest {
         public Outcome run(Assignment assignment) {
             times++;
             List<Finding> findings = same.look("run", "ovs", List.of(new NodeMachine("e1", id, "e1")));
-            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, Map.of("title", machine));
+            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, view(machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
         }
     }
@@ -82,6 +84,10 @@ class RenewOldPlanTest {
                 clock);
         look.run(RUN);
         approve("olga");
+    }
+
+    private static PlanView view(String title) {
+        return new PlanView(title, "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null);
     }
 
     private void approve(String person) {
@@ -141,6 +147,12 @@ class RenewOldPlanTest {
                 .containsEntry("planHash", plans.of("run").orElseThrow().hash());
         assertThat(String.valueOf(failed.learned().shown().get("planView")))
                 .contains("\"title\":\"mail\"", "\"agreedBy\":\"olga\"", "will be done too", "stop mail", "stop web");
+        assertThat(StoredView.in(plans.of("run").orElseThrow().body())
+                        .orElseThrow()
+                        .whole()
+                        .path("changes"))
+                .extracting(change -> change.path("what").asText())
+                .containsExactly("stop mail", "stop web");
         assertThat(approvedBy()).isNull();
 
         approve("bert");
@@ -179,12 +191,10 @@ class RenewOldPlanTest {
     void twoPlansThatReadDifferentlyHaveTwoFingerprints() {
         StopPlan plan = new StopPlan("web", List.of());
 
-        String first =
-                approved.keep("run", plan, look, Map.of("findings", "none")).hash();
-        String second = approved.keep("run", plan, look, Map.of("findings", "needs consent"))
-                .hash();
-        String third =
-                approved.keep("run", plan, look, Map.of("findings", "none")).hash();
+        String first = approved.keep("run", plan, look, view("stop web")).hash();
+        String second =
+                approved.keep("run", plan, look, view("stop web at once")).hash();
+        String third = approved.keep("run", plan, look, view("stop web")).hash();
 
         assertThat(second).isNotEqualTo(first);
         assertThat(third).isEqualTo(first);

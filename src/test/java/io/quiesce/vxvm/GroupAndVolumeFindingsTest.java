@@ -257,7 +257,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void namesAFewOfManyPrograms() {
+        void namesAllOfManyPrograms() {
             heldBy(IntStream.rangeClosed(1, 300)
                     .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                     .toArray(Holder[]::new));
@@ -266,9 +266,8 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     .singleElement()
                     .extracting(Finding::text)
                     .asString()
-                    .startsWith(
-                            "300 programs use the volume: pid 1, pid 2, pid 3, pid 4, pid 5 and 295 more. The node does"
-                                    + " not leave before they have let go.");
+                    .startsWith("300 programs use the volume: pid 1, pid 2, ")
+                    .contains("pid 299, pid 300. The node does not leave before they have let go.");
         }
 
         /** Processes come and go. Consent to wait for the processes of a volume covers later ones too. */

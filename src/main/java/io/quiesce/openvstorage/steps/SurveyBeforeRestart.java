@@ -82,7 +82,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
         SurveyedRestart surveyed =
                 new SurveyedRestart(plan, findings.stream().sorted().toList());
         ShownPlan shown = plans.keep(
-                assignment.rootId(), surveyed, this, RestartView.of(lease, cluster, surveyed, before, states));
+                assignment.rootId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));

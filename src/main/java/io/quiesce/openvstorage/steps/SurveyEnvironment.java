@@ -78,7 +78,7 @@ final class SurveyEnvironment implements PlanSurvey {
         ShutdownPlan plan = whole.without(leftOut);
         SurveyedShutdown surveyed =
                 SurveyedShutdown.of(plan, LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
-        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownView.of(lease, surveyed));
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));

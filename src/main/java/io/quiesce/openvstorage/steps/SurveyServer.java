@@ -83,7 +83,7 @@ final class SurveyServer implements PlanSurvey {
         List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum, engineHost.ids());
         List<Finding> findings = hostFindings.addTo(ofServer, survey, assignment);
         SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
-        ShownPlan shown = plans.keep(rootId, plan, this, ShutdownView.of(lease, plan));
+        ShownPlan shown = plans.keep(rootId, plan, this, ShutdownWording.view(lease, plan));
         String obstacles = obstacles(findings, server);
         String reason =
                 obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, rootId, server.node(), obstacles);

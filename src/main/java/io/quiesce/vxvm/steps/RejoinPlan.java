@@ -4,6 +4,7 @@ import io.quiesce.command.Target;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.StackPlan;
+import io.quiesce.plan.StepKind;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.GroupMove;
 import java.util.ArrayList;
@@ -64,9 +65,10 @@ record RejoinPlan(
     @Override
     public List<PlannedAct> acts() {
         String how = actor == Actor.VCS ? ": VCS brings the group %s online".formatted(cvmGroup) : "";
-        Stream<String> joining = Stream.of("wait until no recovery is in progress", "join the cluster" + how);
-        return Stream.concat(joining, back.stream())
-                .map(text -> new PlannedAct(node, text))
+        Stream<PlannedAct> joining = Stream.of(
+                new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait),
+                new PlannedAct(node, "join the cluster" + how));
+        return Stream.concat(joining, back.stream().map(text -> new PlannedAct(node, text)))
                 .toList();
     }
 

@@ -74,7 +74,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
         SurveyedRejoin surveyed =
                 new SurveyedRejoin(plan, machines.addedTo(findings, assignment, cluster.name(), looks.values()));
-        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed));
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

@@ -79,7 +79,7 @@ final class SurveyMember implements PlanSurvey {
         SurveyedLeave surveyed = new SurveyedLeave(
                 plan, machines.addedTo(LeaveFindings.of(cluster, survey, plan), assignment, cluster.name(), looks));
         ShownPlan shown =
-                plans.keep(assignment.rootId(), surveyed, this, LeaveView.of(lease, surveyed, survey.openness()));
+                plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

@@ -1,4 +1,4 @@
-package io.quiesce.steps;
+package io.quiesce.runbooks.approval;
 
 import io.quiesce.plan.Finding;
 import java.util.Locale;

@@ -1,11 +1,16 @@
 package io.quiesce.vxvm.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.command.Reading;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.ShownFinding;
+import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.HeldVolume;
+import io.quiesce.runbooks.approval.ShownFinding;
 import io.quiesce.vxvm.Actor;
 import io.quiesce.vxvm.ClusterMount;
 import io.quiesce.vxvm.GroupMove;
@@ -14,15 +19,13 @@ import io.quiesce.vxvm.HolderKind;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.vxvm.Openness;
 import io.quiesce.vxvm.PrimaryMove;
-import io.quiesce.vxvm.steps.LeaveView.HeldVolume;
-import io.quiesce.vxvm.steps.LeaveView.LeaveViewStep;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class LeaveViewTest {
+class LeaveWordingTest {
 
     private static final Reading<Openness> NOTHING_OPEN =
             new Reading.Read<>(new Openness(3, List.of(), List.of(), Map.of()));
@@ -71,12 +74,12 @@ class LeaveViewTest {
                 Instant.EPOCH);
     }
 
-    private static LeaveView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
-        return LeaveView.of(lease("vxvm-clean-leave"), new SurveyedLeave(plan, List.of(findings)), openness);
+    private static PlanView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
+        return LeaveWording.view(lease("vxvm-clean-leave"), new SurveyedLeave(plan, List.of(findings)), openness);
     }
 
-    private static LeaveView rejoin(RejoinPlan plan) {
-        return LeaveView.of(lease("vxvm-rejoin"), new SurveyedRejoin(plan, List.of()));
+    private static PlanView rejoin(RejoinPlan plan) {
+        return LeaveWording.view(lease("vxvm-rejoin"), new SurveyedRejoin(plan, List.of()));
     }
 
     private static RejoinPlan back(Actor actor, String run, List<String> back) {
@@ -96,28 +99,28 @@ class LeaveViewTest {
     @Test
     void ofAMasterUnderVcsSaysWhatHappensWhereInItsOrder() {
         assertThat(leave(MASTER, NOTHING_OPEN).steps())
+                .extracting(PlanRow::order, PlanRow::node, PlanRow::what)
                 .containsExactly(
-                        new LeaveViewStep(1, "vx-1", "switch the service group oradb to vx-2.lab"),
-                        new LeaveViewStep(2, "vx-1", "take the service group web offline"),
-                        new LeaveViewStep(3, "vx-1", "halt collector"),
-                        new LeaveViewStep(4, "vx-1", "wait until nobody uses a shared volume"),
-                        new LeaveViewStep(5, "vx-2", "become CFS primary of /oradata"),
-                        new LeaveViewStep(
-                                6, "vx-1", "take the service group ora_mnt offline, which unmounts its file systems"),
-                        new LeaveViewStep(7, "vx-1", "unmount /raw"),
-                        new LeaveViewStep(8, "vx-1", "prove every volume of every shared disk group closed"),
-                        new LeaveViewStep(9, "vx-2", "take over the master role"),
-                        new LeaveViewStep(
+                        tuple(1, "vx-1", "switch the service group oradb to vx-2.lab"),
+                        tuple(2, "vx-1", "take the service group web offline"),
+                        tuple(3, "vx-1", "halt collector"),
+                        tuple(4, "vx-1", "wait until nobody uses a shared volume"),
+                        tuple(5, "vx-2", "become CFS primary of /oradata"),
+                        tuple(6, "vx-1", "take the service group ora_mnt offline, which unmounts its file systems"),
+                        tuple(7, "vx-1", "unmount /raw"),
+                        tuple(8, "vx-1", "prove every volume of every shared disk group closed"),
+                        tuple(9, "vx-2", "take over the master role"),
+                        tuple(
                                 10,
                                 "vx-1",
                                 "leave the cluster: VCS takes the group cvm offline; from here on there is no way back"),
-                        new LeaveViewStep(11, "vx-2, vx-3", "prove from here, and from the node, that it has left"));
+                        tuple(11, "vx-2, vx-3", "prove from here, and from the node, that it has left"));
     }
 
     @Test
     void ofANodeWithNothingToTakeIsTheDrainTheProofAndTheLeave() {
         assertThat(leave(BARE, NOTHING_OPEN).steps())
-                .extracting(LeaveViewStep::what)
+                .extracting(PlanRow::what)
                 .containsExactly(
                         "wait until nobody uses a shared volume",
                         "prove every volume of every shared disk group closed",
@@ -126,8 +129,15 @@ class LeaveViewTest {
     }
 
     @Test
+    void tellsWaitsAndChecksFromChanges() {
+        assertThat(leave(BARE, NOTHING_OPEN).steps())
+                .extracting(PlanRow::kind)
+                .containsExactly(StepKind.wait, StepKind.check, StepKind.change, StepKind.check);
+    }
+
+    @Test
     void showsTitleReasonStarterDrainLimitAndFindings() {
-        LeaveView view = leave(MASTER, NOTHING_OPEN, Finding.blocks("vx-1", "The node is the last member."));
+        PlanView view = leave(MASTER, NOTHING_OPEN, Finding.blocks("vx-1", "The node is the last member."));
 
         assertThat(view.title()).isEqualTo("take vx-1 out of vx-lab");
         assertThat(view.reason()).isEqualTo("a new memory module");
@@ -160,23 +170,23 @@ class LeaveViewTest {
     }
 
     @Test
-    void showsTwoHundredRowsOfAKindAtMost() {
+    void namesEveryHolder() {
         List<Holder> many = IntStream.range(0, 300)
                 .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                 .toList();
         Openness openness = new Openness(1, List.of(), List.of(), Map.of("oradg/oravol", many));
 
-        assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes()).hasSize(200);
+        assertThat(leave(MASTER, new Reading.Read<>(openness)).volumes()).hasSize(300);
     }
 
     @Test
     void ofARejoinSaysWhatComesBackAndByWhichRecord() {
-        LeaveView view = rejoin(back(Actor.VCS, "run-1", List.of("switch the service group oradb back from vx-2")));
+        PlanView view = rejoin(back(Actor.VCS, "run-1", List.of("switch the service group oradb back from vx-2")));
 
         assertThat(view.title()).isEqualTo("bring vx-1 back into vx-lab");
         assertThat(view.others()).isEqualTo("What the run of 2026-03-14 03:20:00 UTC took from the node is put back.");
         assertThat(view.steps())
-                .extracting(LeaveViewStep::what)
+                .extracting(PlanRow::what)
                 .containsExactly(
                         "wait until no recovery is in progress",
                         "join the cluster: VCS brings the group cvm online",
@@ -185,11 +195,11 @@ class LeaveViewTest {
 
     @Test
     void ofARejoinWithoutARecordPutsNothingBackAndSaysSo() {
-        LeaveView view = rejoin(back(Actor.NONE, "", List.of()));
+        PlanView view = rejoin(back(Actor.NONE, "", List.of()));
 
         assertThat(view.others()).isEqualTo("No leave of this node is open: nothing is put back.");
         assertThat(view.steps())
-                .extracting(LeaveViewStep::what)
+                .extracting(PlanRow::what)
                 .containsExactly("wait until no recovery is in progress", "join the cluster");
     }
 }

@@ -1,52 +1,36 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.basics.Durations;
+import static io.quiesce.plan.StepKind.change;
+
 import io.quiesce.lease.Lease;
 import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.openvstorage.NodeToPowerOff;
 import io.quiesce.openvstorage.PoolToFlush;
 import io.quiesce.openvstorage.ShutdownPlan;
-import io.quiesce.openvstorage.steps.PlanTable.PlanTableRow;
 import io.quiesce.plan.Naming;
-import io.quiesce.steps.FormRows;
-import io.quiesce.steps.ShownFinding;
-import java.time.Duration;
+import io.quiesce.runbooks.approval.NumberedRows;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.Guest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The shutdown plan, worded and shortened for the form. */
-record ShutdownView(
-        String title,
-        String reason,
-        String startedBy,
-        String drainLimit,
-        String others,
-        List<PlanTableRow> steps,
-        List<ShownFinding> findings,
-        List<ShownMachine> vms) {
+/** Words the plan of a shutdown for its approver. */
+final class ShutdownWording {
 
-    record ShownMachine(String node, String name, String state, String autostart) {}
+    private ShutdownWording() {}
 
-    static ShutdownView of(Lease lease, SurveyedShutdown surveyed) {
+    static PlanView view(Lease lease, SurveyedShutdown surveyed) {
         ShutdownPlan plan = surveyed.plan();
-        return new ShutdownView(
-                plan.ofOneServer()
-                        ? "stop %s of %s".formatted(plan.server(), plan.cluster())
-                        : "shut down " + plan.cluster(),
-                lease.reason(),
-                lease.person(),
-                Durations.text(Duration.parse(lease.setting("drainLimit"))),
-                fateOfOtherNodes(lease, plan),
-                steps(plan),
-                FormRows.first(surveyed.findings()).stream()
-                        .map(ShownFinding::of)
-                        .toList(),
-                FormRows.first(plan.machines()).stream()
-                        .map(ShutdownView::machineRow)
-                        .toList());
+        String title = plan.ofOneServer()
+                ? "stop %s of %s".formatted(plan.server(), plan.cluster())
+                : "shut down " + plan.cluster();
+        return PlanView.of(lease, title, steps(plan), surveyed.findings())
+                .withOthers(fateOfOtherNodes(lease, plan))
+                .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
     }
 
     /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
@@ -59,31 +43,31 @@ record ShutdownView(
                 : "The backend nodes stay on";
     }
 
-    private static List<PlanTableRow> steps(ShutdownPlan plan) {
+    private static List<PlanRow> steps(ShutdownPlan plan) {
         Map<String, String> roles = roles(plan);
-        PlanTable table = new PlanTable();
+        NumberedRows table = new NumberedRows();
         Map<String, Integer> machines = new TreeMap<>();
         plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
-        machines.forEach(
-                (node, count) -> table.add(node, roles.get(node), "stop " + Naming.counted(count, "virtual machine")));
+        machines.forEach((node, count) ->
+                table.add(node, roles.get(node), change, "stop " + Naming.counted(count, "virtual machine")));
         table.nextNumber();
         plan.pools().stream()
                 .filter(pool -> !pool.volumes().isEmpty())
                 .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
-                .forEach((node, pools) -> table.add(node, roles.get(node), flushText(pools)));
+                .forEach((node, pools) -> table.add(node, roles.get(node), change, flushText(pools)));
         addPowerOff(table, plan.extras(), roles);
         for (NodeToPowerOff master : plan.masters()) {
             table.nextNumber();
-            table.add(master.node(), roles.get(master.node()), "power off after the nodes above are off");
+            table.add(master.node(), roles.get(master.node()), change, "power off after the nodes above are off");
         }
         addPowerOff(table, plan.backends(), roles);
         return table.rows();
     }
 
-    private static void addPowerOff(PlanTable table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
+    private static void addPowerOff(NumberedRows table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
         String what = nodes.size() == 1 ? "power off" : "power off, together with the others of this number";
         table.nextNumber();
-        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), what));
+        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what));
     }
 
     private static Map<String, String> roles(ShutdownPlan plan) {
@@ -102,7 +86,7 @@ record ShutdownView(
         return "flush " + Naming.counted(all, "volume") + " (" + each + ")";
     }
 
-    private static ShownMachine machineRow(MachineToStop machine) {
-        return new ShownMachine(machine.node(), machine.name(), machine.state(), machine.autostart() ? "yes" : "no");
+    private static Guest guest(MachineToStop machine) {
+        return new Guest(machine.node(), machine.name(), machine.state(), machine.autostart() ? "yes" : "no");
     }
 }

@@ -1,4 +1,4 @@
-package io.quiesce.steps;
+package io.quiesce.runbooks.approval;
 
 /**
  * One difference between the approved plan and the plan of a later survey, as the form shows it.
@@ -7,4 +7,4 @@ package io.quiesce.steps;
  * @param where a node, a volume or a cluster
  * @param what the act or the finding
  */
-record PlanChange(String change, String where, String what) {}
+public record PlanChange(String change, String where, String what) {}

@@ -1,0 +1,34 @@
+package io.quiesce.runbooks.approval;
+
+import java.util.List;
+
+/**
+ * A step that an editor drew, in the parts that a page sets apart. Nothing is cut. A text that does not apply is empty.
+ *
+ * @param name the name of its task
+ * @param pace on how many nodes it runs at a time, in words
+ * @param when the condition under which it runs
+ * @param repeats how often it runs, in words
+ * @param after the preceding step, if the row's position does not tell it
+ * @param runAlready whether it ran before the approval
+ * @param forceful whether it is reached only through a choice that a second person must confirm
+ * @param mark how it differs from the shipped runbook: {@code added}, {@code changed} or {@code removed}
+ * @param shipped what the shipped runbook has in place of a changed step
+ */
+public record DrawnStep(
+        String name,
+        String command,
+        List<String> nodes,
+        String pace,
+        String when,
+        String repeats,
+        String after,
+        boolean runAlready,
+        boolean forceful,
+        String mark,
+        String shipped) {
+
+    public DrawnStep {
+        nodes = List.copyOf(nodes);
+    }
+}

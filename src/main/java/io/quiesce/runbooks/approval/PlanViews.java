@@ -1,0 +1,66 @@
+package io.quiesce.runbooks.approval;
+
+import io.quiesce.json.Json;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.PlannedActs;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Reads the view of a run's current plan from the database. Thread-safe. */
+@Component
+public final class PlanViews {
+
+    private static final String SUBJECT = "the plan of a run";
+
+    private final Plans plans;
+    private final Leases leases;
+    private final ObjectProvider<PlannedActs> acts;
+
+    PlanViews(Plans plans, Leases leases, ObjectProvider<PlannedActs> acts) {
+        this.plans = plans;
+        this.leases = leases;
+        this.acts = acts;
+    }
+
+    /** Returns the view that was stored with the plan; empty without a plan, or if an earlier release stored it. */
+    public Optional<StoredView> stored(String runId) {
+        return plans.of(runId).flatMap(plan -> StoredView.in(plan.body()));
+    }
+
+    /**
+     * Like {@link #stored}, but rebuilds the view of an earlier release's plan from its acts and findings. The first
+     * release did not record a plan's type, so its plans have no view.
+     */
+    public Optional<StoredView> of(String runId) {
+        return plans.of(runId).flatMap(plan -> StoredView.in(plan.body()).or(() -> rebuilt(plan)));
+    }
+
+    private Optional<StoredView> rebuilt(StoredPlan plan) {
+        if (plan.survey() == null) {
+            return Optional.empty();
+        }
+        Finding[] findings =
+                Json.read(SUBJECT, Json.readTree(SUBJECT, plan.body()).path("findings"), Finding[].class);
+        List<PlanRow> steps = PlanRow.numbered(acts.getObject().actsOf(plan));
+        Optional<Lease> lease = leases.ofRunIfAny(plan.rootId());
+        PlanView view = new PlanView(
+                lease.map(held -> held.runbook() + ", " + held.cluster()).orElse("run " + plan.rootId()),
+                lease.map(Lease::reason).orElse(""),
+                lease.map(Lease::person).orElse(""),
+                "",
+                null,
+                null,
+                steps,
+                Stream.of(findings).sorted().map(ShownFinding::of).toList(),
+                null,
+                null);
+        return Optional.of(StoredView.of(view, plan.hash()));
+    }
+}

@@ -1,0 +1,87 @@
+package io.quiesce.runbooks.approval;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.json.Json;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Naming;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The JSON of a {@link PlanView} with the plan's fingerprint, as it is stored in the body of a plan. Immutable. */
+public final class StoredView {
+
+    /** The most rows of one list in a form or a question. */
+    public static final int MAX_ROWS = 200;
+
+    private static final String KEY = "view";
+    private static final String SUBJECT = "the plan of a run";
+
+    /** For each list, the column in which a form's table says that it was cut. */
+    private static final Map<String, String> NOTICE_COLUMNS =
+            Map.of("steps", "what", "findings", "text", "vms", "name", "volumes", "volume", "changes", "what");
+
+    private final ObjectNode json;
+
+    private StoredView(ObjectNode json) {
+        this.json = json;
+    }
+
+    public static StoredView of(PlanView view, String hash) {
+        return new StoredView(((ObjectNode) Json.treeOf(view)).put("hash", hash));
+    }
+
+    /** Returns empty if an earlier release stored the plan. */
+    public static Optional<StoredView> in(String planBody) {
+        return Json.readTree(SUBJECT, planBody).get(KEY) instanceof ObjectNode view
+                ? Optional.of(new StoredView(view))
+                : Optional.empty();
+    }
+
+    /** Returns the body of a plan with this view in it. */
+    public String addedTo(String planBody) {
+        return Json.read(SUBJECT, planBody, ObjectNode.class).set(KEY, json).toString();
+    }
+
+    /** Adds how the plan differs from the one that {@code agreedBy} approved. */
+    public StoredView withChanges(String agreedBy, List<PlanChange> changes) {
+        return new StoredView(whole().put("agreedBy", agreedBy).set("changes", Json.treeOf(changes)));
+    }
+
+    public ObjectNode whole() {
+        return json.deepCopy();
+    }
+
+    /** Returns the first rows of each list. The field {@code cut} has the full length of each list that was cut. */
+    public ObjectNode shortened() {
+        ObjectNode view = whole();
+        for (String list : NOTICE_COLUMNS.keySet()) {
+            if (view.get(list) instanceof ArrayNode rows && rows.size() > MAX_ROWS) {
+                view.withObjectProperty("cut").put(list, rows.size());
+                view.putArray(list).addAll(rows.valueStream().limit(MAX_ROWS).toList());
+            }
+        }
+        return view;
+    }
+
+    /**
+     * Returns the value of the variable {@code planView}. A list that was cut ends in a row that says so, because
+     * released forms and editors' forms know only their tables.
+     */
+    public ObjectNode forForm(String runId) {
+        ObjectNode view = shortened();
+        for (JsonNode finding : view.path("findings")) {
+            ((ObjectNode) finding)
+                    .put("text", Finding.abridged(finding.path("text").asText()));
+        }
+        view.path("steps").forEach(step -> ((ObjectNode) step).remove("drawn"));
+        view.path("cut").forEachEntry((list, length) -> {
+            String notice = "Not shown here, but covered by the approval: %s. The whole plan is at /runs/%s/plan"
+                    .formatted(Naming.counted(length.asInt() - MAX_ROWS, "more row"), runId);
+            view.withArrayProperty(list).addObject().put(NOTICE_COLUMNS.get(list), notice);
+        });
+        return view;
+    }
+}
