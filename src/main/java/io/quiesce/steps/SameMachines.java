@@ -17,6 +17,8 @@ import io.quiesce.lease.NodeMachines;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DiagramFindings;
 import io.quiesce.work.ActGuard;
+import io.quiesce.work.Assignment;
+import io.quiesce.work.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,7 +60,11 @@ public final class SameMachines implements ActGuard {
     }
 
     @Override
-    public CommandRunner guarded(String rootId, CommandRunner runner) {
+    public CommandRunner guarded(Assignment assignment, Step step) {
+        return guarded(assignment.rootId(), assignment.runner());
+    }
+
+    CommandRunner guarded(String rootId, CommandRunner runner) {
         return new Guarded(rootId, runner);
     }
 

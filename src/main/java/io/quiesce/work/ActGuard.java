@@ -6,14 +6,8 @@ import io.quiesce.command.CommandRunner;
 public interface ActGuard {
 
     /**
-     * Wraps a runner so that it sends an act only after the check has passed. Reads are not checked.
-     *
-     * @param rootId the run that the step belongs to
+     * Wraps the runner of the assignment, so that it sends a change only after the check has passed. The wrapper may
+     * throw {@link StepRefused}. It serves one round of the step.
      */
-    CommandRunner guarded(String rootId, CommandRunner runner);
-
-    /** Wraps the runner of the assignment for one execution of a step. */
-    default CommandRunner guarded(Assignment assignment, Step step) {
-        return guarded(assignment.rootId(), assignment.runner());
-    }
+    CommandRunner guarded(Assignment assignment, Step step);
 }

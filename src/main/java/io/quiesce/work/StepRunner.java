@@ -5,6 +5,7 @@ import io.quiesce.transcript.Superseded;
 import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -21,7 +22,7 @@ final class StepRunner {
     private final WorkRows rows;
     private final Transcript transcript;
     private final CommandRunner wire;
-    private final ActGuard guard;
+    private final List<ActGuard> guards;
     private final BeanFactory beans;
     private final HostLeftovers leftovers;
     private final StepEndings endings;
@@ -30,14 +31,14 @@ final class StepRunner {
             WorkRows rows,
             Transcript transcript,
             CommandRunner wire,
-            ActGuard guard,
+            List<ActGuard> guards,
             BeanFactory beans,
             HostLeftovers leftovers,
             StepEndings endings) {
         this.rows = rows;
         this.transcript = transcript;
         this.wire = wire;
-        this.guard = guard;
+        this.guards = List.copyOf(guards);
         this.beans = beans;
         this.leftovers = leftovers;
         this.endings = endings;
@@ -53,10 +54,9 @@ final class StepRunner {
         leftovers.removeInheritedFiles(item.rootId());
         TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
         flight.begun(item.rootId(), runner);
-        Assignment assignment = item.assignment(guard.guarded(item.rootId(), runner));
         Outcome outcome;
         try {
-            outcome = runFenced(item, runner, assignment);
+            outcome = runFenced(item, runner);
         } catch (StepRefused refused) {
             outcome = Outcome.failed(refused.failure());
         } catch (Superseded superseded) {
@@ -68,13 +68,22 @@ final class StepRunner {
         return abandoned.getAsBoolean() ? Optional.empty() : endings.settle(item, outcome, runner);
     }
 
-    private Outcome runFenced(WorkItem item, TranscribingRunner runner, Assignment assignment) {
+    private Outcome runFenced(WorkItem item, TranscribingRunner runner) {
         Step step = beans.getBean(item.bean(), Step.class);
         return transcript.within(() -> rows.isOurs(item.id()), () -> {
             if (item.movesToken() && !step.endsOvertaken()) {
                 leftovers.endOvertaken(item, runner);
             }
-            return step.run(assignment);
+            return step.run(guarded(item, step, runner));
         });
+    }
+
+    /** The first guard is the outermost, so it checks first. */
+    private Assignment guarded(WorkItem item, Step step, CommandRunner runner) {
+        Assignment assignment = item.assignment(runner);
+        for (int i = guards.size() - 1; i >= 0; i--) {
+            assignment = item.assignment(guards.get(i).guarded(assignment, step));
+        }
+        return assignment;
     }
 }
