@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.transcript.Question;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.TreeSet;
  * @param forceful the choices that need a second person
  * @param question the question for the second person after a forceful choice
  * @param cost the cost of the forceful choice, in words; empty if there is none
+ * @param declared the question that the task declares; empty if it declares none, or one that the rules refuse
+ * @param closedBy the variables that a parallel step sets to true when the question needs no answer any more
  */
 record Choices(
         String task,
@@ -23,12 +26,13 @@ record Choices(
         Set<String> needComment,
         Set<String> forceful,
         Optional<String> question,
-        String cost) {
+        String cost, Optional<Question> declared, List<String> closedBy) {
 
     Choices {
         allowed = List.copyOf(allowed);
         needComment = Set.copyOf(needComment);
         forceful = Set.copyOf(forceful);
+closedBy = List.copyOf(closedBy);
         if (allowed.isEmpty()) {
             throw new IllegalArgumentException("the user task " + task + " has no choices");
         }
@@ -42,13 +46,16 @@ record Choices(
     }
 
     static Choices of(String task, Map<String, String> properties) {
-        return new Choices(
-                task,
-                listProperty(properties, "choices"),
+        List<String> allowed = listProperty(properties, "choices");
+        Optional<Question> declared = Optional.ofNullable(properties.get(Question.PROPERTY))
+                .filter(name -> Question.refusal(task, name, allowed).isEmpty())
+                .flatMap(Question::named);
+        return new Choices(task, allowed,
                 Set.copyOf(listProperty(properties, "commentFor")),
                 Set.copyOf(listProperty(properties, "forceful")),
                 Optional.ofNullable(properties.get("question")).filter(text -> !text.isEmpty()),
-                properties.getOrDefault("cost", ""));
+                properties.getOrDefault("cost", ""), declared,
+ declared.isPresent() || properties.containsKey("closedBy") ? listProperty(properties, "closedBy") : UndeclaredQuestion.CLOSED_BY);
     }
 
     /**

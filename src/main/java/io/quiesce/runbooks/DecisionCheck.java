@@ -1,8 +1,14 @@
 package io.quiesce.runbooks;
 
-import static io.quiesce.runbooks.AskedQuestion.APPROVE_PLAN;
-import static io.quiesce.runbooks.AskedQuestion.CONFIRM_FORCE;
-import static io.quiesce.runbooks.AskedQuestion.RESOLVE_FAILURE;
+import io.quiesce.runbooks.DecisionScopes.Covered;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Answer.AnsweredTask;
+import io.quiesce.transcript.Answer;
+import io.quiesce.transcript.Question;
+import io.quiesce.transcript.Decisions;
+import static io.quiesce.transcript.Question.APPROVE_PLAN;
+import static io.quiesce.transcript.Question.CONFIRM_FORCE;
+import static io.quiesce.transcript.Question.RESOLVE_FAILURE;
 import static io.quiesce.runbooks.KeptForce.FORCE;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -31,27 +37,27 @@ import org.springframework.stereotype.Component;
 @Component
 final class DecisionCheck {
 
-    /** Variables that parallel steps set when a question has become needless, as when the drain has ended. */
-    private static final List<String> CAUSE_GONE = List.of("drained", "nodesUp", "rabbitRuns", "healthy", "repairable");
+    
 
     private static final String RETRY_ONCE_MENDED = "retryOnceMended";
 
     private final Transcript transcript;
-    private final ForceToConfirm toConfirm;
+    private final Decisions decisions;
+private final DecisionScopes scopes;
+private final ForceToConfirm toConfirm;
     private final KeptForce keptForce;
     private final Leases leases;
     private final List<DecisionRule> rules;
     private final Work work;
 
     DecisionCheck(
-            Transcript transcript,
-            ForceToConfirm toConfirm,
+            Transcript transcript, Decisions decisions, DecisionScopes scopes, ForceToConfirm toConfirm,
             KeptForce keptForce,
             Leases leases,
             List<DecisionRule> rules,
             Work work) {
         this.transcript = transcript;
-        this.toConfirm = toConfirm;
+        this.decisions = decisions; this.scopes = scopes; this.toConfirm = toConfirm;
         this.keptForce = keptForce;
         this.leases = leases;
         this.rules = List.copyOf(rules);
@@ -71,29 +77,28 @@ final class DecisionCheck {
         String choice = Objects.toString(task.getVariable("decision"), "");
         String comment = Objects.toString(task.getVariable("comment"), "").strip();
         choices.refusal(task.getName(), choice, comment).ifPresent(DecisionCheck::refuse);
-        String question = question(task);
-        boolean confirms = question.equals(CONFIRM_FORCE);
-        if (confirms) {
+        Question question = question(task);
+        if (question == CONFIRM_FORCE) {
             checkSecondPerson(rootId, task, choice, person);
         }
-        askRules(rootId, task, question, choice, person);
-        String shown = shownValues(rootId, task).toString();
-        if (confirms) {
-            toConfirm.clear(rootId);
+        Optional<Covered> force = choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
+        DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
+        askRules(rootId, task, choice, scope, person);
+
+        String shown = shownValues(task).toString();
+        if (question == CONFIRM_FORCE) {
+            toConfirm.close(rootId, task.getId(), choice.equals(SecondPerson.CONFIRM) ? Optional.of(person.name()) : Optional.empty());
         }
-        if (choices.forceful().contains(choice)) {
-            String force = forceRequest(task, choices, choice, comment, person.name());
-            toConfirm.ask(rootId, new ForcefulDecision(person.name(), force));
-            task.getExecution()
-                    .getProcessInstance()
-                    .setVariable(FORCE, SpinValues.jsonValue(force).create());
-        }
-        transcript.recordDecision(rootId, task.getId(), question, person.name(), choice, comment, shown);
+        Optional<String> request = force.map(covered -> forceRequest(task, choices, covered).put("askedBy", person.name())
+                .put("choice", choice).put("comment", comment).toString());
+        request.ifPresent(text -> task.getExecution().getProcessInstance().setVariable(FORCE, SpinValues.jsonValue(text).create()));
+        AnsweredTask answered = new AnsweredTask(rootId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
+        decisions.record(new Answer(answered, person.name(), choice, comment, shown, scope, request));
     }
 
     private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
         SecondPerson second =
-                new SecondPerson(task.getName(), toConfirm.of(rootId).map(ForcefulDecision::person));
+                new SecondPerson(task.getName(), toConfirm.at(rootId, task.getId()).map(ForcefulDecision::person));
         second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
         if (second.isWhoAsked(person.name())) {
             transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
@@ -104,7 +109,7 @@ final class DecisionCheck {
         throw new DecisionRefused(sentence);
     }
 
-    private void askRules(String rootId, TaskEntity task, String question, String choice, Respondent person) {
+    private void askRules(String rootId, TaskEntity task, String choice, DecisionScope scope, Respondent person) { Question question = question(task);
         Optional<Lease> lease = leases.ofRunIfAny(rootId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
         String runbook = lease.map(Lease::runbook).orElse("");
@@ -115,7 +120,8 @@ final class DecisionCheck {
                 if (why.isPresent() && refusal.isPresent()) {
                     throw new DecisionRefused(why.get() + " " + refusal.get());
                 }
-                rule.answered(rootId, choice, person.name());
+                rule.check(rootId, choice, scope);
+rule.answered(rootId, choice, person.name());
             }
         }
     }
@@ -126,18 +132,16 @@ final class DecisionCheck {
      */
     void opened(TaskEntity task) {
         // the variable may still hold a failure that is fixed, while the task asks about something else
-        boolean showsFailure =
-                TaskForm.of(task).map(form -> form.mentions("failure")).orElse(true);
-        if (question(task).equals(RESOLVE_FAILURE) && showsFailure) {
+        if (question(task) == RESOLVE_FAILURE && DecisionScopes.showsFailure(task)) {
             JsonNode failure = ShownValues.variable(task, "failure");
             if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
                 Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
                 work.beginBeside(task.getExecution(), RETRY_ONCE_MENDED, inputs);
             }
         }
-        if (question(task).equals(CONFIRM_FORCE)) {
-            toConfirm
-                    .of(TaskRun.of(task))
+        if (question(task) == CONFIRM_FORCE) {
+            toConfirm.assign(TaskRun.of(task), task.getProcessInstanceId(), task.getId());
+toConfirm.at(TaskRun.of(task), task.getId())
                     .map(ForcefulDecision::person)
                     .filter(person -> !person.isEmpty())
                     .ifPresent(task::addCandidateUser);
@@ -148,10 +152,11 @@ final class DecisionCheck {
     void withdrawn(TaskEntity task) {
         String rootId = TaskRun.of(task);
         work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
-        if (question(task).equals(CONFIRM_FORCE)) {
-            toConfirm.clear(rootId);
+        if (question(task) == CONFIRM_FORCE) {
+            toConfirm.close(rootId, task.getId(), Optional.empty());
         }
-        if (CAUSE_GONE.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
+        List<String> closedBy = AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
+if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     rootId,
                     "The question '%s' closed by itself: the run goes on without an answer.".formatted(task.getName()));
@@ -159,22 +164,15 @@ final class DecisionCheck {
     }
 
     /** Returns the task's question. An approval counts as an editor's own question if no survey has made a plan. */
-    static String question(TaskEntity task) {
-        String question = AskedQuestion.of(task);
-        return question.equals(APPROVE_PLAN) && task.getVariable("planHash") == null
-                ? task.getTaskDefinitionKey()
-                : question;
+    static Question question(TaskEntity task) {
+        Question question = AskedQuestion.of(task);
+        return question == APPROVE_PLAN && task.getVariable("planHash") == null ? Question.CUSTOM : question;
     }
 
-    private static String forceRequest(TaskEntity task, Choices choices, String choice, String comment, String person) {
-        return Json.object()
-                .put("askedBy", person)
-                .put("choice", choice)
-                .put("comment", comment)
+    private static ObjectNode forceRequest(TaskEntity task, Choices choices, Covered covered) { return Json.object()
                 .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
                 .put("question", choices.question().orElse(task.getName()))
-                .set("what", withDisks(ShownValues.forceTargets(task)))
-                .toString();
+                .put("note", covered.note()).set("what", withDisks(covered.rows()));
     }
 
     /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */
@@ -188,11 +186,11 @@ final class DecisionCheck {
         return rows;
     }
 
-    private ObjectNode shownValues(String rootId, TaskEntity task) {
+    private ObjectNode shownValues(TaskEntity task) {
         Optional<TaskForm> form = TaskForm.of(task);
         ObjectNode shown = ShownValues.of(form, task);
-        if (question(task).equals(CONFIRM_FORCE)) {
-            keptForce.text(rootId).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
+        if (question(task) == CONFIRM_FORCE) {
+            keptForce.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
         }
         // the variables hold more than the form shows, so record the form's tables too
         form.map(TaskForm::tables)

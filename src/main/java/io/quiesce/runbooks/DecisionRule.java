@@ -1,5 +1,7 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Question;
 import java.util.Optional;
 
 /** Adds checks to one user task, beyond its choices, and applies the effects of an accepted answer. */
@@ -13,8 +15,7 @@ public interface DecisionRule {
         return "";
     }
 
-    default boolean isFor(String question, String runbook) {
-        return task().equals(question) && runbook.startsWith(runbooks());
+    default boolean isFor(Question question, String runbook) { return task().equals(question.idAt("")) && runbook.startsWith(runbooks());
     }
 
     /** Returns why the choice is unavailable, as a short sentence shown with the question; empty if available. */
@@ -32,5 +33,12 @@ public interface DecisionRule {
      *
      * @throws DecisionRefused if it does not count
      */
-    void answered(String rootId, String choice, String person);
+    default void answered(String rootId, String choice, String person) {}
+
+    /**
+     * Checks that a choice is allowed for the step and the objects that it would apply to.
+     *
+     * @throws DecisionRefused if it is not
+     */
+    default void check(String rootId, String choice, DecisionScope scope) {}
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.transcript.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.ForceToConfirm;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Supplies <i>Confirm force</i> with the first person's decision as stored in the database. The task ignores the
- * process variables of the same names, because an administrator can change those.
+ * Supplies tasks with what a force covers, as stored in the database. <i>Confirm force</i> gets the first person's
+ * decision, and ignores the process variables of the same names, because an administrator can change those. A question
+ * about a drain gets the whole list, of which the variable holds only the beginning.
  */
 @Component
 final class KeptForce {
@@ -28,26 +30,25 @@ final class KeptForce {
     static final String FORCE = "force";
 
     private final ForceToConfirm kept;
-    private final Leases leases;
+    private final DecisionScopes scopes;
+private final Leases leases;
 
-    KeptForce(ForceToConfirm kept, Leases leases) {
-        this.kept = kept;
+    KeptForce(ForceToConfirm kept, DecisionScopes scopes, Leases leases) { this.kept = kept; this.scopes = scopes;
         this.leases = leases;
     }
 
-    /** Returns the values that override variables, by name; empty unless the task is <i>Confirm force</i>. */
+    /** Returns the values that override variables, by name. */
     Map<String, TypedValue> overridesAt(String taskId, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
-        if (task == null || !AskedQuestion.CONFIRM_FORCE.equals(AskedQuestion.of(task))) {
-            return Map.of();
-        }
+        if (task == null || task.getExecutionId() == null) { return Map.of(); }
+if (AskedQuestion.of(task) != Question.CONFIRM_FORCE) {
+ return scopes.uncutDrain(task).map(drain -> Map.<String, TypedValue>of("drain", SpinValues.jsonValue(drain.toString()).create())).orElse(Map.of()); }
         String rootId = TaskRun.of(task);
         Map<String, TypedValue> overrides = new TreeMap<>();
         leases.ofRunIfAny(rootId)
                 .map(Lease::cluster)
                 .ifPresent(cluster -> overrides.put("cluster", Variables.stringValue(cluster)));
-        text(rootId)
-                .ifPresent(
+        text(task).ifPresent(
                         text -> overrides.put(FORCE, SpinValues.jsonValue(text).create()));
         return overrides;
     }
@@ -68,7 +69,6 @@ final class KeptForce {
     }
 
     /** Returns the JSON that the second person reads; empty for a request by an earlier release, which stored none. */
-    Optional<String> text(String rootId) {
-        return kept.of(rootId).map(ForcefulDecision::text).filter(text -> !text.isEmpty());
+    Optional<String> text(TaskEntity task) { return kept.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::text).filter(text -> !text.isEmpty());
     }
 }

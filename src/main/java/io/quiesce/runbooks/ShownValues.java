@@ -27,15 +27,14 @@ final class ShownValues {
 
     /**
      * The variables of steps whose record cannot be derived from the form. They are recorded whole if the form mentions
-     * them, or if there is no form. Steps read the first three back to limit a consent, also parts that no form prints.
-     * The shipped forms print the next three under conditions, which {@link TaskForm} does not evaluate. The
-     * hash tells which plan a task without a form was about.
+     * them, or if there is no form. The shipped forms print them under conditions, which {@link TaskForm} does not
+     * evaluate. The hash tells which plan a task without a form was about.
      */
     private static final List<String> OF_STEPS =
             List.of("drain", "failure", "force", "planView", "services", "controlsSaid", "planHash");
 
-    /** The lists from which a request for force takes its targets. The first that exists counts. */
-    private static final List<String> TARGETS_OF_FORCE = List.of("drain.rows", "nodes.rows", "rabbit.what");
+    /** The other variables from which {@link DecisionScopes} takes the objects of a force. */
+    private static final List<String> OTHER_LISTS = List.of("nodes", "rabbit");
 
     /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */
     static final String TABLES = "tables";
@@ -49,7 +48,7 @@ final class ShownValues {
     /** Copies the evidence that fields of an answer are about to overwrite. The copies end with the transaction. */
     static void saveEvidence(VariableScope task, Set<String> answeredFields) {
         Set<String> ofSteps = new TreeSet<>(OF_STEPS);
-        TARGETS_OF_FORCE.forEach(path -> ofSteps.add(TaskForm.variableOf(path)));
+        ofSteps.addAll(OTHER_LISTS);
         for (String name : ofSteps) {
             if (answeredFields.contains(name)) {
                 String evidence = variable(task, name).toString();
@@ -70,15 +69,7 @@ final class ShownValues {
         return shown;
     }
 
-    /** Returns a row for each target of the force: the rest of a drain, hanging nodes, or the broker to boot. */
-    static JsonNode forceTargets(VariableScope task) {
-        return TARGETS_OF_FORCE.stream()
-                .map(path -> variable(task, TaskForm.variableOf(path))
-                        .at(pointer(path).tail()))
-                .filter(JsonNode::isArray)
-                .findFirst()
-                .orElseGet(Json::array);
-    }
+    
 
     static JsonNode variable(VariableScope task, String name) {
         if (task.getVariableLocal(name + BEFORE_ANSWER) instanceof String saved) {
@@ -103,7 +94,7 @@ final class ShownValues {
     }
 
     /** Treats a serialized object as missing. Deserializing it would run code of its class. */
-    private static JsonNode valueAt(VariableScope task, String path) {
+    static JsonNode valueAt(VariableScope task, String path) {
         TypedValue value = task.getVariableTyped(TaskForm.variableOf(path), false);
         JsonNode tree = MissingNode.getInstance();
         if (value instanceof JsonValue json && json.getValueSerialized() != null) {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.transcript.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.AskedForm;
@@ -69,10 +70,9 @@ public final class TaskQuestions {
                 .all().stream().map(choice -> withRuleRefusal(choice, task)).toList();
         Optional<String> whyNot =
                 mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
-        String question = AskedQuestion.of(task);
-        if (question.equals(AskedQuestion.CONFIRM_FORCE)) {
+        if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
             SecondPerson second = new SecondPerson(
-                    task.getName(), toConfirm.of(TaskRun.of(task)).map(ForcefulDecision::person));
+                    task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person));
             String cost = cost(values.get(KeptForce.FORCE));
             choices = choices.stream()
                     .map(choice -> withCostIfConfirming(choice, cost))
@@ -83,13 +83,13 @@ public final class TaskQuestions {
                 whyNot = second.refusal(SecondPerson.CONFIRM, reader.name(), reader.groups());
             }
         }
-        return TaskQuestion.of(question, form, choices, whyNot);
+        return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot);
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */
     private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task) {
         String rootId = TaskRun.of(task);
-        String question = DecisionCheck.question(task);
+        Question question = DecisionCheck.question(task);
         String runbook = leases.ofRunIfAny(rootId).map(Lease::runbook).orElse("");
         return rules.stream()
                 .filter(rule -> rule.isFor(question, runbook))

@@ -1,5 +1,8 @@
 package io.quiesce.runs;
 
+import io.quiesce.transcript.Decision.Confirmation;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Decision;
 import static java.time.ZoneOffset.UTC;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -54,10 +57,11 @@ final class Evidence {
 
     private final JdbcClient jdbc;
     private final BugReports reports;
+private final Decisions decisions;
 
-    Evidence(JdbcClient jdbc, BugReports reports) {
+    Evidence(JdbcClient jdbc, BugReports reports, Decisions decisions) {
         this.jdbc = jdbc;
-        this.reports = reports;
+        this.reports = reports; this.decisions = decisions;
     }
 
     /** The drains of a run, in the order in which each was last sampled. */
@@ -278,59 +282,48 @@ final class Evidence {
 
     /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
     List<LeftOut> leftOut(String rootId) {
-        List<AnsweredTask> answers = answeredTasks(rootId);
-        List<LeftOut> leftOut = new ArrayList<>();
-        for (int i = 0; i < answers.size(); i++) {
-            AnsweredTask answer = answers.get(i);
-            String before = i > 0 ? answers.get(i - 1).choice() : null;
-            String next = i + 1 < answers.size() ? answers.get(i + 1).question() : null;
-            Optional<Treatment> treatment = Treatment.of(answer.question(), answer.choice(), before, next);
-            if (treatment.isPresent()) {
-                String amount = confirmedRemainder(rootId, answer).orElse("");
-                leftOut.add(new LeftOut(answer.instance(), answer.task(), treatment.get(), amount, answer.person()));
-            }
-        }
-        return leftOut;
+        return decisions.of(rootId).stream()
+                .flatMap(decision -> Treatment.of(decision).flatMap(way -> leftOut(rootId, decision, way)).stream())
+                .toList();
     }
 
-    /** @param since when the process instance that asked began */
-    private record AnsweredTask(
-            String question, String choice, String person, Instant at, String instance, String task, Instant since) {}
-
-    private List<AnsweredTask> answeredTasks(String rootId) {
+    /** Places a decision at the task where it took effect; empty if the engine's history lacks that task. */
+    private Optional<LeftOut> leftOut(String rootId, Decision decision, Treatment way) {
+        String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
+        String person = decision.confirmedBy().orElse(decision.person());
         return jdbc.sql(
                         """
-                        select d.task, d.choice, d.person, d.decided_at, t.PROC_INST_ID_, t.TASK_DEF_KEY_,
-                            p.START_TIME_
+                        select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
+                            d.decided_at as at, d.question is not null as typed
                         from decision d
                         join ACT_HI_TASKINST t on t.ID_ = d.task_id
                         join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
-                        where d.root_id = ?
-                        order by d.no""")
-                .param(rootId)
-                .query((row, index) -> new AnsweredTask(
-                        row.getString(1),
-                        row.getString(2),
-                        row.getString(3),
-                        row.getTimestamp(4).toInstant(),
-                        row.getString(5),
-                        row.getString(6),
-                        row.getTimestamp(7).toInstant()))
-                .list();
+                        where d.root_id = ? and d.task_id = ?""")
+                .params(rootId, taskId)
+                .query((row, index) -> new AnsweredTask(row.getString(1), row.getString(2),
+                        row.getTimestamp(3).toInstant(), row.getTimestamp(4).toInstant(), row.getBoolean(5)))
+                .list().stream().findFirst().map(task -> new LeftOut(task.instance(), task.task(), way, confirmedAmount(rootId, decision, way, task).orElse(""), person));
     }
 
-    /** Returns the amount in the last sample before a second person confirmed. */
-    private Optional<String> confirmedRemainder(String rootId, AnsweredTask answer) {
-        if (!answer.choice().equals(Treatment.CONFIRM)) {
+    /**
+     * @param since when the process instance that asked began
+     * @param typed false for an answer of an earlier release, whose force affected all that was left
+     */
+    private record AnsweredTask(String instance, String task, Instant since, Instant at, boolean typed) {}
+
+    /** Returns how much a force covered, or how much the last sample before the confirmation had left. */
+    private Optional<String> confirmedAmount(String rootId, Decision decision, Treatment way, AnsweredTask answer) {
+        if (decision.confirmation().isEmpty()) {
             return Optional.empty();
         }
+        boolean isBySet = way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
         return jdbc.sql(
                         """
                         select remaining, unit from sample
                         where root_id = ? and taken_at between ? and ?
                         order by no desc fetch first 1 rows only""")
                 .params(rootId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
-                .query((row, index) -> DrainChart.amount(row.getLong(1), row.getString(2)))
+                .query((row, index) -> DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
                 .optional();
     }
 

@@ -1,5 +1,7 @@
 package io.quiesce.runs;
 
+import io.quiesce.transcript.Question;
+import io.quiesce.transcript.Decision;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -23,32 +25,16 @@ record LeftOut(String instance, String activity, Treatment way, String what, Str
         /** The problems were accepted as they are. */
         accepted;
 
-        static final String CONFIRM = "confirm";
-
-        private static final Set<String> GOES_ON = Set.of("proceed", "skip");
-
-        private static final String CONFIRM_FORCE = "Task_ConfirmForce";
-        private static final Set<String> ABOUT_PROBLEMS = Set.of("Task_ResolveServices", "Task_ReviewDifferences");
-
-        /**
-         * Classifies an answer. A question is identified by the id that its task had in the first release.
-         *
-         * @param before the previous answer, which names the action that a second person confirms
-         * @param next the following question; if it asks a second person to confirm, only that answer counts
-         * @return empty if the answer leaves nothing out
-         */
-        static Optional<Treatment> of(String question, String choice, @Nullable String before, @Nullable String next) {
-            if (CONFIRM_FORCE.equals(next)) {
-                return Optional.empty();
+        /** Classifies a decision; empty if it leaves nothing out. */
+        static Optional<Treatment> of(Decision decision) {
+            if (decision.is(Decision.SKIP) || decision.isConfirmed(Decision.PROCEED)) {
+                return Optional.of(leftOut);
             }
-            if (question.equals(CONFIRM_FORCE) && choice.equals(CONFIRM)) {
-                return Optional.of(before != null && GOES_ON.contains(before) ? leftOut : forced);
+            if (decision.confirmedBy().isPresent()) {
+                return Optional.of(forced);
             }
-            return switch (choice) {
-                case "skip" -> Optional.of(leftOut);
-                case "accept" -> ABOUT_PROBLEMS.contains(question) ? Optional.of(accepted) : Optional.empty();
-                default -> Optional.empty();
-            };
+            boolean isAboutProblems = decision.question() == Question.RESOLVE_SERVICES || decision.question() == Question.REVIEW_DIFFERENCES;
+            return isAboutProblems && decision.is("accept") ? Optional.of(accepted) : Optional.empty();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
@@ -31,12 +32,12 @@ final class ChosenNodes {
 
     private final Leases leases;
     private final Inventory inventory;
-    private final Skipped skipped;
+    private final Decisions decisions;
 
-    ChosenNodes(Leases leases, Inventory inventory, Skipped skipped) {
+    ChosenNodes(Leases leases, Inventory inventory, Decisions decisions) {
         this.leases = leases;
         this.inventory = inventory;
-        this.skipped = skipped;
+        this.decisions = decisions;
     }
 
     /**
@@ -58,9 +59,9 @@ final class ChosenNodes {
         return scope.targets(scope.remainingNodes(selector));
     }
 
-    /** Like {@link #of}, but also omits the nodes that a person skipped at the given steps. */
+    /** Like {@link #of}, but also omits the nodes that a person skipped at the given step beans. */
     List<Target> withoutSkipped(Assignment assignment, Set<String> steps) {
-        Set<String> without = skipped.of(assignment.rootId(), steps);
+        Set<String> without = decisions.skipped(assignment.rootId(), steps);
         return of(assignment).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();

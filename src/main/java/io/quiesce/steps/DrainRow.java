@@ -55,4 +55,12 @@ public record DrainRow(
     public static DrainRow ofUser(String what, String node, String disk, String kind, String usedBy) {
         return new DrainRow(what, node, disk, kind, null, disk, usedBy, null);
     }
+
+    /** The name by which a decision covers this row. A volume keeps its name when it moves to another node. */
+    public String key() {
+        if (usedBy != null) {
+            return disk + ": " + what;
+        }
+        return disk == null ? node + "/" + what : what;
+    }
 }

@@ -14,11 +14,11 @@ import java.util.List;
 /**
  * The drain as its form shows it; see the catalogue of the processes.
  *
+ * @param name the name under which the whole list is stored
  * @param trend the progress so far, in one sentence
  * @param forecast how long the rest will take; empty if unknown
  */
-record DrainView(
-        String unit,
+record DrainView(String name, String unit,
         long left,
         long total,
         String why,
@@ -29,14 +29,14 @@ record DrainView(
         String updated,
         List<DrainRow> rows) {
 
-    static DrainView of(DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    static DrainView of(String name, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         Sample latest = progress.latest();
         boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";
         String forecast = outlook.forecast()
                 .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
                 .orElse("");
-        return new DrainView(
+        return new DrainView(name, 
                 Naming.unit(latest.total(), latest.unit()),
                 latest.left(),
                 latest.total(),

@@ -1,5 +1,7 @@
 package io.quiesce.steps;
 
+import java.util.function.Function;
+import io.quiesce.transcript.ListedObject;
 import io.quiesce.json.Json;
 import io.quiesce.steps.DrainProgress.DrainVerdict;
 import io.quiesce.transcript.Sample;
@@ -69,13 +71,17 @@ public final class Drains {
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
     public Outcome sampled(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
-        return sampled(assignment, drain, unit, rows.size(), rows);
-    }
+        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
+ return outcome(drain, progress, byAmount(progress), rows); }
 
-    /** As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. */
+    /**
+     * As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. A decision
+     * applies to such a wait as a whole.
+     */
     Outcome sampled(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
-        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
-        return outcome(progress, byAmount(progress), rows);
+        list(assignment, drain, rows, row -> "");
+DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
+        return outcome(drain, progress, byAmount(progress), rows);
     }
 
     /**
@@ -88,7 +94,7 @@ public final class Drains {
         List<SampledRows> looks = progress.recent().stream()
                 .map(sample -> new SampledRows(sample.at(), read(sample)))
                 .toList();
-        return outcome(progress.rebasedAt(changed), byPercent(progress, looks), rows);
+        return outcome(drain, progress.rebasedAt(changed), byPercent(progress, looks), rows);
     }
 
     private static Instant lastChange(List<Sample> samples) {
@@ -117,20 +123,24 @@ public final class Drains {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
-    private static Outcome outcome(DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    private static Outcome outcome(String drain, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         DrainVerdict verdict = progress.verdict();
         return Outcome.done(
                 Map.of(
                         "drained", verdict == DrainVerdict.DRAINED,
                         "drainStuck", verdict == DrainVerdict.STUCK,
                         "nextSample", progress.pause(outlook.forecast()).toString()),
-                Map.of("drain", DrainView.of(progress, outlook, bounded(rows))));
+                Map.of("drain", DrainView.of(drain, progress, outlook, bounded(rows))));
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
     public List<Sample> keep(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
-        return keep(assignment, drain, unit, rows.size(), rows);
-    }
+        list(assignment, drain, rows, DrainRow::key);
+return keep(assignment, drain, unit, rows.size(), rows); }
+
+private void list(Assignment assignment, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+ transcript.recordList(assignment.workId(), drain, rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
+}
 
     private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
         List<Sample> before = transcript.samples(assignment.rootId(), drain);

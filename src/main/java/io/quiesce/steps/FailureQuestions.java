@@ -1,5 +1,10 @@
 package io.quiesce.steps;
 
+import static io.quiesce.transcript.Decision.RETRY;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.work.StepFailures;
+import io.quiesce.work.Failure;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.TaskQuestion;
 import io.quiesce.runbooks.TaskQuestions;
@@ -20,25 +25,26 @@ final class FailureQuestions {
     private static final String ITSELF = "Quiesce";
 
     private static final String OPERATOR = "operator";
-    private static final String RETRY = "retry";
+    
 
     private final TaskQuestions questions;
     private final TaskService tasks;
     private final FormService forms;
     private final IdentityService identity;
-    private final Transcript transcript;
+    private final Decisions decisions;
+private final StepFailures failures;
 
     FailureQuestions(
             TaskQuestions questions,
             TaskService tasks,
             FormService forms,
             IdentityService identity,
-            Transcript transcript) {
+            Decisions decisions, StepFailures failures) { 
         this.questions = questions;
         this.tasks = tasks;
         this.forms = forms;
         this.identity = identity;
-        this.transcript = transcript;
+        this.decisions = decisions; this.failures = failures;
     }
 
     boolean isClaimed(String task) {
@@ -54,12 +60,12 @@ final class FailureQuestions {
                         .anyMatch(choice -> choice.value().equals(RETRY) && !choice.force());
     }
 
-    /** A retry whose form named no step counts for every step. */
-    long automaticRetries(String rootId, String step) {
-        return transcript.shownWhen(rootId, RETRY, ITSELF).stream()
-                .map(shown -> Json.readTree("what a decision was about", shown))
-                .map(form -> form.path("failure").path("step").asText())
-                .filter(failedStep -> failedStep.isEmpty() || failedStep.equals(step))
+    /** Counts the automatic retries of the step that this failure came from. */
+    long automaticRetries(String rootId, Failure failure) {
+        String step = failures.scopeOf(rootId, Json.treeOf(failure)).map(DecisionScope::step).orElse("");
+        return decisions.of(rootId).stream()
+                .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
+                .filter(decision -> decision.step().equals(step))
                 .count();
     }
 

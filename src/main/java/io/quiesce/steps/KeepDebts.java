@@ -1,5 +1,8 @@
 package io.quiesce.steps;
 
+import io.quiesce.transcript.Question;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.runbooks.RunOver;
@@ -18,18 +21,17 @@ final class KeepDebts implements RunOver {
 
     /** Each skip of one of these steps is a debt. {@link StackSupport} reports the debts of the steps of a stack. */
     private static final Set<String> STEPS_OF_NO_STACK = Set.of(
-            Step.nameOf(RunCommand.class), Step.nameOf(HaltApplications.class), Step.nameOf(StartApplications.class));
+            Step.beanOf(RunCommand.class), Step.beanOf(ActByCommand.class), SampleCommand.BEAN, Step.beanOf(HaltApplications.class), Step.beanOf(StartApplications.class));
 
     private final List<StackSupport> stacks;
-    private final Skipped skipped;
+    private final Decisions decisions;
     private final RunValues records;
     private final Debts debts;
-    private final Transcript transcript;
+    
 
-    KeepDebts(List<StackSupport> stacks, Skipped skipped, RunValues records, Debts debts, Transcript transcript) {
-        this.transcript = transcript;
+    KeepDebts(List<StackSupport> stacks, Decisions decisions, RunValues records, Debts debts) {
         this.stacks = stacks;
-        this.skipped = skipped;
+        this.decisions = decisions;
         this.records = records;
         this.debts = debts;
     }
@@ -40,41 +42,28 @@ final class KeepDebts implements RunOver {
             stack.owed(rootId).forEach(debt -> debts.keep(rootId, debt));
         }
         Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
-        int leftOut = skipped.times(rootId, STEPS_OF_NO_STACK)
-                + waitsLeftOut(transcript.lastDecisions(rootId, ConfirmedForce.ALL));
+        int leftOut = stepsLeftOut(decisions.of(rootId));
         if (leftOut > 0) {
             debts.keep(rootId, new Debt(DebtKind.STEPS, leftOut, List.of()));
         }
     }
 
-    /**
-     * Counts the waits that two people cut short while the awaited condition was false or unknown.
-     *
-     * @param decisions the latest first
-     */
-    static int waitsLeftOut(List<RecordedDecision> decisions) {
-        int waits = 0;
-        for (int i = 1; i < decisions.size(); i++) {
-            RecordedDecision following = decisions.get(i - 1);
-            if (endsAWait(decisions.get(i)) && following.choice().equals("confirm")) {
-                waits++;
-            }
-        }
-        return waits;
+    /** Counts the skipped steps, and the waits that two people cut short. */
+    static int stepsLeftOut(List<Decision> decisions) {
+        return (int) decisions.stream()
+                .filter(decision -> (decision.is(Decision.SKIP) && STEPS_OF_NO_STACK.contains(decision.step())) || endsAWait(decision))
+                .count();
     }
 
-    /** A person ends a wait by going on without its condition, or by skipping its failed sample. */
-    private static boolean endsAWait(RecordedDecision decision) {
-        return switch (decision.task()) {
-            case "Task_DecideLongWait" -> decision.choice().equals("proceed");
-            case "Task_ResolveFailure" -> decision.choice().equals("skip");
-            default -> false;
-        };
+    /** A question that was answered before the first sample has no step. */
+    private static boolean endsAWait(Decision decision) {
+        return decision.isConfirmed(Decision.PROCEED)
+                && (decision.step().equals(SampleCommand.BEAN) || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
     }
 
     /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */
     private Set<String> stayOn(String rootId) {
-        Set<String> on = new TreeSet<>(skipped.of(rootId, ShutDownHosts.PHASE));
+        Set<String> on = new TreeSet<>(decisions.skipped(rootId, ShutDownHosts.PHASE));
         on.removeAll(records.off(rootId));
         return on;
     }

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.transcript.ListedObject;
 import java.util.List;
 
 /**
@@ -11,7 +12,13 @@ import java.util.List;
  */
 public record NodesView(String headline, String since, String updated, List<AwaitedNodeRow> rows) {
 
-    public NodesView {
-        rows = FormRows.first(rows);
-    }
+    /** The name of the variable, and of the stored list. */
+public static final String NAME = "nodes";
+
+public NodesView { rows = List.copyOf(rows); }
+
+/** Returns the nodes that a decision to cut the power can cover: those that do not answer. */
+public List<ListedObject> silent() {
+ return rows.stream().filter(row -> !row.answers()).map(row -> ListedObject.of(row.node(), row)).toList();
+}
 }

@@ -83,7 +83,7 @@ final class RetryOnceMended implements Step {
         if (lease.isEmpty()
                 || waited.compareTo(LONGEST) > 0
                 || !questions.offersRetry(task)
-                || questions.automaticRetries(assignment.rootId(), failure.step()) >= MOST_RETRIES) {
+                || questions.automaticRetries(assignment.rootId(), failure) >= MOST_RETRIES) {
             return Outcome.done();
         }
         if (assignment.round() == 0 || questions.isClaimed(task)) {

@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.transcript.Answer.AnsweredTask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -51,6 +52,15 @@ public final class Transcript {
             and not exists (
                 select 1 from command e
                 where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
+
+    /** Matches acts that no later try needs: none waits for them now, and none may still come to collect them. */
+    private static final String NOT_HELD =
+            """
+            not exists (
+                select 1 from command h left join work hw on hw.id = h.work_id
+                where h.command_id = c.command_id
+                  and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
+                    or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))""";
 
     private static final int LONGEST_TEXT = 4000;
 
@@ -169,8 +179,9 @@ public final class Transcript {
     List<ActOnNode> acts(String workId) {
         String sql =
                 """
-                select distinct cluster, node, command_id from command
-                where work_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
+                select distinct cluster, node, command_id from command c
+                where work_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and %s"""
+                        .formatted(NOT_HELD);
         return jdbc.sql(sql).param(workId).query(Transcript::act).list();
     }
 
@@ -191,10 +202,10 @@ public final class Transcript {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
-                where c.kept = true and %s
+                where c.kept = true and %s and %s
                   and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
                     or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED')"""
-                        .formatted(condition);
+                        .formatted(condition, NOT_HELD);
         return jdbc.sql(sql).param(value).query(Transcript::act).list();
     }
 
@@ -265,6 +276,12 @@ public final class Transcript {
                 .update()));
     }
 
+    /** Replaces a list in the process instance of this piece of work; see {@link ObjectLists}. */
+    public void recordList(String workId, String name, List<ListedObject> objects) {
+        atOnce.executeWithoutResult(
+                status -> write(() -> new ObjectLists(jdbc).replace(workId, name, objects, Instant.now(clock))));
+    }
+
     /** The measurements of a drain, oldest first; empty before the first one. */
     public List<Sample> samples(String rootId, String drain) {
         String sql =
@@ -282,19 +299,12 @@ public final class Transcript {
                 .list();
     }
 
-    /**
-     * Records a person's answer in the caller's transaction. The record is stored only if the answer takes effect.
-     *
-     * @param shown the data that the task showed when it was answered, as JSON
-     */
+    /** Records a decision that covers no objects, such as an abort, in the caller's transaction. */
     public void recordDecision(
             String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
-        String sql =
-                """
-                insert into decision (root_id, task_id, task, person, decided_at, choice, comment_text, shown)
-                values (?, ?, ?, ?, ?, ?, ?, ?)""";
-        update(sql, rootId, taskId, task, person, now(), choice, cut(comment), shown);
-        words.keep(rootId, Words.withNumbers(comment));
+        AnsweredTask where = new AnsweredTask(rootId, rootId, taskId, task, Question.CUSTOM);
+        new Decisions(jdbc, clock)
+                .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
     }
 
     /** The last decisions of a run, the latest first. */

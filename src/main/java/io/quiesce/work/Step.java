@@ -1,5 +1,6 @@
 package io.quiesce.work;
 
+import org.springframework.util.StringUtils;
 /**
  * The work of a service task: turns an assignment into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.
@@ -21,7 +22,12 @@ public interface Step {
         return nameOf(getClass());
     }
 
-    /** Returns the name in {@link Described}. Stored failures refer to their step by this name. */
+    /** Returns the bean name, by which diagrams and decisions refer to a step. */
+    static String beanOf(Class<?> step) {
+        return StringUtils.uncapitalize(step.getSimpleName());
+    }
+
+    /** Returns the label in {@link Described}. */
     static String nameOf(Class<?> step) {
         return step.getAnnotation(Described.class).name();
     }

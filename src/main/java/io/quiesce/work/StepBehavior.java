@@ -37,6 +37,10 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
         this.work = work;
     }
 
+    public String bean() {
+        return bean;
+    }
+
     @Override
     public void execute(ActivityExecution execution) {
         work.begin((ExecutionEntity) execution, execution.getActivityInstanceId(), bean, inputs(execution));

@@ -1,40 +1,35 @@
 package io.quiesce.runs;
 
+import static io.quiesce.transcript.SampleDecisions.atFailure;
+import static io.quiesce.transcript.SampleDecisions.atWait;
+import static io.quiesce.transcript.SampleDecisions.confirmed;
+import static io.quiesce.transcript.SampleDecisions.plain;
+import static io.quiesce.transcript.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runs.LeftOut.Treatment;
+import io.quiesce.transcript.Question;
 import org.junit.jupiter.api.Test;
 
 class LeftOutTest {
 
     @Test
-    void classifiesAnswersAsLeftOutForcedOrAccepted() {
-        assertThat(Treatment.of("Task_ConfirmForce", "confirm", "proceed", null))
-                .contains(Treatment.leftOut);
-        assertThat(Treatment.of("Task_ConfirmForce", "confirm", "destroy", null))
-                .contains(Treatment.forced);
-        assertThat(Treatment.of("Task_ResolveFailure", "skip", "retry", "Task_ResolveFailure"))
-                .contains(Treatment.leftOut);
-        assertThat(Treatment.of("Task_ReviewDifferences", "accept", null, null)).contains(Treatment.accepted);
+    void tellsWorkThatWasLeftOutFromForceAndFromAcceptedProblems() {
+        assertThat(Treatment.of(confirmed(atWait("proceed", "sampleFlush")))).contains(Treatment.leftOut);
+        assertThat(Treatment.of(atFailure("skip", "beginFlush"))).contains(Treatment.leftOut);
+        assertThat(Treatment.of(confirmed(atWait("destroy", "sampleVirtualMachines")))).contains(Treatment.forced);
+        assertThat(Treatment.of(plain(Question.REVIEW_DIFFERENCES, "accept", ""))).contains(Treatment.accepted);
     }
 
     @Test
-    void aRequestForForceCountsOnlyOnceConfirmed() {
-        assertThat(Treatment.of("Task_ResolveFailure", "skip", "retry", "Task_ConfirmForce"))
-                .as("a second person has the last word")
-                .isEmpty();
-        assertThat(Treatment.of("Task_ConfirmForce", "confirm", "skip", null)).contains(Treatment.leftOut);
-        assertThat(Treatment.of("Task_ConfirmForce", "refuse", "proceed", null)).isEmpty();
-        assertThat(Treatment.of("Task_DecideLongFlush", "proceed", "wait", null))
-                .as("it has to be confirmed")
-                .isEmpty();
+    void aForcefulChoiceCountsOnlyOnceItIsConfirmed() {
+        assertThat(Treatment.of(unconfirmed(atFailure("skip", "sampleCommand")))).isEmpty();
+        assertThat(Treatment.of(confirmed(atFailure("skip", "sampleCommand")))).contains(Treatment.leftOut);
+        assertThat(Treatment.of(unconfirmed(atWait("proceed", "sampleFlush")))).isEmpty();
     }
 
     @Test
-    void answersToCustomTasksLeaveNothingOut() {
-        assertThat(Treatment.of("Task_OfAnEditor", "accept", null, null))
-                .as("of goods, say")
-                .isEmpty();
-        assertThat(Treatment.of("Task_OfAnEditor", "confirm", null, null)).isEmpty();
+    void anAnswerToAnEditorsOwnQuestionAcceptsNoProblem() {
+        assertThat(Treatment.of(plain(Question.CUSTOM, "accept", ""))).isEmpty();
     }
 }

@@ -1,5 +1,13 @@
 package io.quiesce.steps;
 
+import org.springframework.jdbc.core.simple.JdbcClient;
+import io.quiesce.transcript.Decisions;
+import java.util.Optional;
+import java.util.Set;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Answer.AnsweredTask;
+import io.quiesce.transcript.Answer;
+import io.quiesce.transcript.Question;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
@@ -41,7 +49,8 @@ final class ApprovedRun {
     final DrainSettings settings =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
-    final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, new Skipped(kept.transcript()));
+    final Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
     final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
@@ -52,7 +61,9 @@ final class ApprovedRun {
             kept.transcript());
     final AnyPlan plans = plans();
 
-    ApprovedRun() {
+    private String lastFailed = "";
+
+ApprovedRun() {
         kept.hold(CLUSTER);
     }
 
@@ -83,14 +94,14 @@ final class ApprovedRun {
         return new Assignment(ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
     }
 
-    Outcome.Failed fails(Step step) {
+    Outcome.Failed fails(Step step) { lastFailed = Step.beanOf(step.getClass());
         return (Outcome.Failed) step.run(assignment(Instant.now()));
     }
 
-    /** Records a person's decision to skip the failure. */
+    /** Records a person's decision to skip a failure of the step that failed last. */
     void skip(Failure failure) {
-        String task = "Task_ResolveFailure";
-        String shown = Json.write(Map.of("failure", failure));
-        kept.transcript().recordDecision(ID, task, task, "olga", "skip", "as the test says", shown);
+        AnsweredTask task = new AnsweredTask(ID, ID, "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        DecisionScope scope = new DecisionScope(lastFailed, Set.copyOf(failure.objects()));
+        decisions.record(new Answer(task, "olga", "skip", "as the test says", "{}", scope, Optional.empty()));
     }
 }

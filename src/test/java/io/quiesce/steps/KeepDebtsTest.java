@@ -1,37 +1,51 @@
 package io.quiesce.steps;
 
+import static io.quiesce.transcript.SampleDecisions.atFailure;
+import static io.quiesce.transcript.SampleDecisions.atWait;
+import static io.quiesce.transcript.SampleDecisions.confirmed;
+import static io.quiesce.transcript.SampleDecisions.plain;
+import static io.quiesce.transcript.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.RecordedDecision;
-import java.time.Instant;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Question;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KeepDebtsTest {
 
-    private static RecordedDecision decision(String task, String choice) {
-        return new RecordedDecision(Instant.EPOCH, task, "olga", choice, "");
+    private static int leftOut(Decision... decisions) {
+        return KeepDebts.stepsLeftOut(List.of(decisions));
     }
 
     @Test
-    void countsTheWaitsThatTwoPeopleHaveLeftOut() {
-        assertThat(KeepDebts.waitsLeftOut(List.of(
-                        decision("Task_ConfirmForce", "confirm"),
-                        decision("Task_DecideLongWait", "proceed"),
-                        decision("Task_DecideLongWait", "wait"),
-                        decision("Task_ConfirmForce", "refuse"),
-                        decision("Task_DecideLongWait", "proceed"),
-                        decision("Task_ConfirmForce", "confirm"),
-                        decision("Task_ResolveFailure", "skip"),
-                        decision("Task_ResolveFailure", "skip"))))
+    void countsAWaitThatWasCutShortWhateverWasDecidedInBetween() {
+        Decision cutShort = confirmed(atWait("proceed", "sampleCommand"));
+        Decision retry = atFailure("retry", "actByCommand", "db-1");
+
+        assertThat(leftOut(retry, cutShort)).isOne();
+        assertThat(leftOut(cutShort, retry)).isOne();
+    }
+
+    @Test
+    void countsAWaitThatWasCutShortBeforeItsFirstSample() {
+        assertThat(leftOut(confirmed(atWait("proceed", "")))).isOne();
+        assertThat(leftOut(confirmed(plain(Question.CUSTOM, "proceed", "")))).isZero();
+    }
+
+    @Test
+    void countsEachSkipOnceEvenIfItWasConfirmed() {
+        assertThat(leftOut(confirmed(atFailure("skip", "runCommand")), confirmed(atFailure("skip", "sampleCommand"))))
                 .isEqualTo(2);
     }
 
-    /** The steps of a stack track their own debts. */
     @Test
-    void aForcedFlushDoesNotCountAsASkippedWait() {
-        assertThat(KeepDebts.waitsLeftOut(
-                        List.of(decision("Task_ConfirmForce", "confirm"), decision("Task_DecideLongFlush", "proceed"))))
+    void countsNeitherWhatWasRefusedNorWhatAStackReports() {
+        assertThat(leftOut(
+                        unconfirmed(atWait("proceed", "sampleCommand")),
+                        unconfirmed(atFailure("skip", "sampleCommand")),
+                        confirmed(atWait("proceed", "sampleFlush")),
+                        atFailure("skip", "beginFlush")))
                 .isZero();
     }
 }

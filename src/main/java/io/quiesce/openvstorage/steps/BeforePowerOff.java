@@ -13,7 +13,7 @@ import java.util.Set;
  * The facts from the database and from the hosts, read just before nodes are powered off.
  *
  * @param flush the samples of this run's flush, oldest first
- * @param forced whether two people decided to go on without finishing the flush
+ * @param consent the volumes that two people decided to leave unflushed
  * @param askedOff the nodes that the run has asked to power off so far
  * @param volumes the volumes of the nodes still on, with this run's snapshots; empty once too few masters are on
  * @param earlier the state of the nodes that the plan powers off earlier
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 record BeforePowerOff(
         List<Sample> flush,
-        boolean forced,
+        FlushConsent consent,
         Set<String> askedOff,
         Optional<VolumeSample> volumes,
         RunningGuests guests,

@@ -1,5 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.Optional;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Decision;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.transcript.RecordedDecision;
@@ -28,18 +31,18 @@ final class BeginFlush implements Step {
 
     private final FlushPhase phase;
     private final ShutdownRecords records;
-    private final Transcript transcript;
+    private final Decisions decisions;
 
-    BeginFlush(FlushPhase phase, ShutdownRecords records, Transcript transcript) {
+    BeginFlush(FlushPhase phase, ShutdownRecords records, Decisions decisions) {
         this.phase = phase;
         this.records = records;
-        this.transcript = transcript;
+        this.decisions = decisions;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         String rootId = assignment.rootId();
-        if (isRetry(records.of(rootId), transcript.lastDecisions(rootId, 1))) {
+        if (isRetry(records.of(rootId), decisions.latestAbout(rootId, FlushPhase.STEPS))) {
             Outcome removed = phase.run(assignment, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
@@ -51,13 +54,13 @@ final class BeginFlush implements Step {
             if (stuck.isEmpty()) {
                 return Outcome.done();
             }
-            return Outcome.failed(phase.remember(assignment, FlushSentences.stuck(name(), begun, stuck)));
+            return Outcome.failed(FlushSentences.stuck(name(), begun, stuck));
         });
     }
 
     /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
-    static boolean isRetry(ShutdownRecord record, List<RecordedDecision> last) {
+    static boolean isRetry(ShutdownRecord record, Optional<Decision> last) {
         return record.flushed()
-                && last.stream().anyMatch(decision -> decision.choice().equals("retry"));
+                && last.filter(decision -> decision.is(Decision.RETRY)).isPresent();
     }
 }

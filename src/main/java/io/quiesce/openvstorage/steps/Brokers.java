@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
@@ -7,7 +8,6 @@ import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerLook;
 import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.RestartPlan;
-import io.quiesce.steps.Skipped;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;
@@ -17,19 +17,19 @@ import org.springframework.stereotype.Component;
 @Component
 final class Brokers {
 
-    private final Skipped skipped;
+    private final Decisions decisions;
     private final FanOut fanOut;
     private final Clock clock;
 
-    Brokers(Skipped skipped, FanOut fanOut, Clock clock) {
-        this.skipped = skipped;
+    Brokers(Decisions decisions, FanOut fanOut, Clock clock) {
+        this.decisions = decisions;
         this.fanOut = fanOut;
         this.clock = clock;
     }
 
     /** Returns the brokers in the order in which the masters are switched on. */
     List<Broker> look(RestartPlan plan, String rootId, CommandRunner runner) {
-        List<Target> masters = Target.listOf(plan.cluster(), expected(plan.masters(), skipped.of(rootId)));
+        List<Target> masters = Target.listOf(plan.cluster(), expected(plan.masters(), decisions.skipped(rootId)));
         return List.copyOf(fanOut.over(masters, new BrokerLook(runner)::look).values());
     }
 

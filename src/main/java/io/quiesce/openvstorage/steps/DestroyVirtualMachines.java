@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.Set;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.steps.ConfirmedForce;
 import io.quiesce.work.Assignment;
@@ -21,20 +23,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class DestroyVirtualMachines implements Step {
 
-    private final ConfirmedForce force;
+    private final Decisions decisions;
     private final GuestsOfPlan guests;
 
-    DestroyVirtualMachines(ConfirmedForce force, GuestsOfPlan guests) {
-        this.force = force;
+    DestroyVirtualMachines(Decisions decisions, GuestsOfPlan guests) {
+        this.decisions = decisions;
         this.guests = guests;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        force.mustBeConfirmed(assignment, "destroy");
-        RunningGuests running = guests.read(assignment);
-        RunningGuests agreed =
-                force.listedNames(assignment.rootId()).map(running::only).orElse(running);
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "destroy");
+        RunningGuests agreed = guests.read(assignment).only(confirmed);
         return guests.stop(
                 assignment,
                 agreed,

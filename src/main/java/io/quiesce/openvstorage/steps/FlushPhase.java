@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.work.Step;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -23,7 +24,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class FlushPhase {
 
-    private final ApprovedPlan plans;
+    /** The beans of the steps of a flush. */
+static final Set<String> STEPS = Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
+
+private final ApprovedPlan plans;
     private final ShutdownRecords records;
     private final FanOut fanOut;
 
@@ -76,12 +80,8 @@ final class FlushPhase {
     Outcome run(Assignment assignment, String step, FlushRequest request, Function<FlushAnswers, Outcome> then) {
         FlushAnswers answers = ask(assignment, request);
         Optional<Failure> silence = answers.silence(step);
-        return silence.isPresent() ? Outcome.disturbed(remember(assignment, silence.get())) : then.apply(answers);
+        return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(answers);
     }
 
-    /** Records the failed objects. They are left out if a person skips the failure. */
-    Failure remember(Assignment assignment, Failure failure) {
-        records.change(assignment.rootId(), record -> record.withFailed(failure.objects()));
-        return failure;
-    }
+    
 }

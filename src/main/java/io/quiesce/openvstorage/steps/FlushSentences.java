@@ -95,4 +95,9 @@ final class FlushSentences {
         Target holder = sample.holders().get(volume.key());
         return holder == null ? volume.owner().orElse("unknown owner") : holder.node();
     }
+
+    static Failure beyondConsent(String step) {
+        return Failure.of(step, "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
+                .skippedBy("No volume is left out: the flush goes on.");
+    }
 }

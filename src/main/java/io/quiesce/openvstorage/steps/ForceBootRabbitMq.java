@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.Set;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.BrokerStart;
@@ -37,7 +39,7 @@ import org.springframework.stereotype.Component;
 final class ForceBootRabbitMq implements Step {
 
     private final ApprovedPlan plans;
-    private final ConfirmedForce force;
+    private final Decisions decisions;
     private final Brokers brokers;
     private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final Transcript transcript;
@@ -45,13 +47,13 @@ final class ForceBootRabbitMq implements Step {
 
     ForceBootRabbitMq(
             ApprovedPlan plans,
-            ConfirmedForce force,
+            Decisions decisions,
             Brokers brokers,
             RecordPerRun<RabbitRecord> rabbitRecords,
             Transcript transcript,
             Clock clock) {
         this.plans = plans;
-        this.force = force;
+        this.decisions = decisions;
         this.brokers = brokers;
         this.rabbitRecords = rabbitRecords;
         this.transcript = transcript;
@@ -60,14 +62,14 @@ final class ForceBootRabbitMq implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        force.mustBeConfirmed(assignment, "force_boot");
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force_boot");
         String rootId = assignment.rootId();
         RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
-        String confirmedNode = rabbitRecords.of(rootId).force();
+        
         Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.look(plan, rootId, assignment.runner()));
-        if (target.isEmpty() || !target.get().node().equals(confirmedNode)) {
+        if (target.isEmpty() || !confirmed.contains(target.get().node())) {
             String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
-            transcript.note(rootId, confirmedNode + ": " + text);
+            transcript.note(rootId, confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
             return Outcome.done();
         }
         Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
@@ -42,14 +43,14 @@ final class ForceOffNodes implements Step {
     private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
 
     private final ApprovedPlan plans;
-    private final ConfirmedForce force;
+    private final Decisions decisions;
     private final PowerCut powerCut;
     private final RestartTimeouts timeouts;
     private final Clock clock;
 
-    ForceOffNodes(ApprovedPlan plans, ConfirmedForce force, PowerCut powerCut, RestartTimeouts timeouts, Clock clock) {
+    ForceOffNodes(ApprovedPlan plans, Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts, Clock clock) {
         this.plans = plans;
-        this.force = force;
+        this.decisions = decisions;
         this.powerCut = powerCut;
         this.timeouts = timeouts;
         this.clock = clock;
@@ -57,8 +58,8 @@ final class ForceOffNodes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        force.mustBeConfirmed(assignment, "force-off");
-        Set<String> confirmed = force.silentNodes(assignment.rootId());
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force-off");
+        
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         List<Target> chosen = RestartSelection.of(plan, assignment).stream()
                 .filter(target -> confirmed.contains(target.node()))

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -8,7 +9,6 @@ import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Failures;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import java.util.List;
@@ -22,12 +22,12 @@ import org.springframework.stereotype.Component;
 final class GuestsOfPlan {
 
     private final ApprovedPlan plans;
-    private final Skipped skipped;
+    private final Decisions decisions;
     private final FanOut fanOut;
 
-    GuestsOfPlan(ApprovedPlan plans, Skipped skipped, FanOut fanOut) {
+    GuestsOfPlan(ApprovedPlan plans, Decisions decisions, FanOut fanOut) {
         this.plans = plans;
-        this.skipped = skipped;
+        this.decisions = decisions;
         this.fanOut = fanOut;
     }
 
@@ -40,7 +40,7 @@ final class GuestsOfPlan {
     }
 
     RunningGuests read(ShutdownPlan plan, Assignment assignment) {
-        return RunningGuests.read(plan, skipped.of(assignment.rootId())::contains, assignment.runner(), fanOut);
+        return RunningGuests.read(plan, decisions.skipped(assignment.rootId())::contains, assignment.runner(), fanOut);
     }
 
     /** Sends the request to each of these running machines. The nodes are handled in parallel. */

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.ListedObject;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerStart;
@@ -79,12 +80,14 @@ final class LookAtRabbitMq implements Step {
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
         rabbitRecords.change(rootId, before -> before.afterLook(due, forced));
+RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
+transcript.recordList(assignment.workId(), "rabbit", view.what().stream().map(row -> ListedObject.of(row.node(), row)).toList());
         return Outcome.done(
                 Map.of(
                         "rabbitRuns", next instanceof BrokerAction.AllRun,
                         "rabbitStartable", next instanceof BrokerAction.Begin,
                         "worthWaiting", next instanceof BrokerAction.AwaitBrokers,
                         "nextLook", LookAtServices.pause(quiet).toString()),
-                Map.of("rabbit", RabbitView.of(plan, states, record.tried(), next, now)));
+                Map.of("rabbit", view));
     }
 }

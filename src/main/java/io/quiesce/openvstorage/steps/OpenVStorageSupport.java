@@ -92,11 +92,5 @@ public final class OpenVStorageSupport implements StackSupport {
         return owed.getObject().machinesOff(assignment, nodes);
     }
 
-    /** Forgets the objects of an earlier failure, so that skipping this failure leaves nothing out of the plan. */
-    @Override
-    public void sharedStepFailed(String rootId, String step) {
-        if (!records.getObject().of(rootId).failed().isEmpty()) {
-            records.getObject().change(rootId, record -> record.withFailed(List.of()));
-        }
-    }
+    
 }

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
@@ -10,7 +11,6 @@ import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.RecordPerRun;
-import io.quiesce.steps.Skipped;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -31,7 +31,7 @@ final class OwedByShutdown {
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final Transcript transcript;
-    private final Skipped skipped;
+    private final Decisions decisions;
     private final Drains drains;
     private final FanOut fanOut;
 
@@ -40,14 +40,14 @@ final class OwedByShutdown {
             ShutdownRecords records,
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
-            Skipped skipped,
+            Decisions decisions,
             Drains drains,
             FanOut fanOut) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
         this.transcript = transcript;
-        this.skipped = skipped;
+        this.decisions = decisions;
         this.drains = drains;
         this.fanOut = fanOut;
     }
@@ -65,8 +65,8 @@ final class OwedByShutdown {
         OwedAtEnd owed = new OwedAtEnd(
                 plan,
                 records.of(rootId),
-                skipped.of(rootId, Set.of(Step.nameOf(BeginFlush.class), Step.nameOf(SampleFlush.class))),
-                skipped.of(rootId, Set.of(Step.nameOf(DeleteSnapshots.class))));
+                decisions.skipped(rootId, Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class))),
+                decisions.skipped(rootId, Set.of(Step.beanOf(DeleteSnapshots.class))));
         boolean isAnyNodeOff = !transcript.powerOffRequests(rootId).isEmpty();
         return owed.all(isAnyNodeOff, last, last.map(drains::read).orElse(List.of()));
     }

@@ -65,13 +65,13 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     private Optional<Failure> unfinishedFlush(BeforePowerOff seen) {
         List<String> promised = promisedVolumes();
-        if (!seen.askedOff().isEmpty() || promised.isEmpty() || seen.forced()) {
+        if (!seen.askedOff().isEmpty() || promised.isEmpty() ) {
             return Optional.empty();
         }
         if (seen.flush().isEmpty()) {
             return Optional.of(PowerOffSentences.noFlush(promised));
         }
-        long left = seen.flush().get(seen.flush().size() - 1).left();
+        long left = seen.consent().uncovered(seen.flush().get(seen.flush().size() - 1));
         return left == 0 ? Optional.empty() : Optional.of(PowerOffSentences.notFlushed(left));
     }
 
@@ -92,7 +92,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
         Optional<Failure> silence =
                 PlannedFlush.silence(Step.nameOf(PowerOffNodes.class), sample, Set.copyOf(record.leftOut()));
         if (silence.isPresent()) {
-            return silence.map(failure -> failure.skippedBy(PowerOffSentences.ALL_STAY_ON));
+            return silence.map(failure -> failure.withObjects(List.of()).skippedBy(PowerOffSentences.ALL_STAY_ON));
         }
         List<String> left = sample.volumes().stream()
                 .filter(volume -> !volume.snapshots().isEmpty())
@@ -103,15 +103,13 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     /** Open vStorage keeps making snapshots. A volume may fail to start if its last snapshot is only half uploaded. */
     private Optional<Failure> arrivingSnapshots(BeforePowerOff seen) {
-        if (seen.volumes().isEmpty() || seen.forced()) {
+        if (seen.volumes().isEmpty() ) {
             return Optional.empty();
         }
         List<String> busy = seen.volumes().get().volumes().stream()
                 .filter(volume -> volume.state() == VolumeState.PENDING && !leftOut.contains(volume.vpool()))
                 .map(Volume::key)
-                .filter(volume -> !leftOut.contains(volume))
-                .toList();
-        return busy.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsArriving(busy));
+                .filter(volume -> !leftOut.contains(volume) && !seen.consent().covered().contains(volume)).toList(); return busy.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsArriving(busy));
     }
 
     /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */

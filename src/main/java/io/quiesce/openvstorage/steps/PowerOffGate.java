@@ -1,11 +1,11 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.AnyPlan;
-import io.quiesce.steps.Skipped;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import java.util.Collection;
@@ -22,14 +22,14 @@ final class PowerOffGate {
     private final AnyPlan plans;
     private final Inventory inventory;
     private final ShutdownRecords records;
-    private final Skipped skipped;
+    private final Decisions decisions;
     private final PowerOffLook look;
 
-    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Skipped skipped, PowerOffLook look) {
+    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Decisions decisions, PowerOffLook look) {
         this.plans = plans;
         this.inventory = inventory;
         this.records = records;
-        this.skipped = skipped;
+        this.decisions = decisions;
         this.look = look;
     }
 
@@ -40,7 +40,7 @@ final class PowerOffGate {
     Optional<Owed> owed(Assignment assignment, ShutdownPlan plan, Set<String> going) {
         ShutdownRecord record = records.of(assignment.rootId());
         Set<String> leftOut = new TreeSet<>(record.leftOut());
-        leftOut.addAll(skipped.of(assignment.rootId()));
+        leftOut.addAll(decisions.skipped(assignment.rootId()));
         leftOut.addAll(plan.leftOut());
         PowerOffDebts debts = new PowerOffDebts(plan, record, leftOut);
         BeforePowerOff seen = look.before(going, debts, assignment);

@@ -9,7 +9,7 @@ import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.steps.ConfirmedForce;
+
 import io.quiesce.steps.Sighting;
 import io.quiesce.steps.StillThere;
 import io.quiesce.transcript.Sample;
@@ -33,15 +33,15 @@ final class PowerOffLook {
             new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
 
     private final Transcript transcript;
-    private final ConfirmedForce force;
+    private final FlushConsents consents;
     private final StillThere stillThere;
     private final MasterCount masters;
     private final FanOut fanOut;
 
     PowerOffLook(
-            Transcript transcript, ConfirmedForce force, StillThere stillThere, MasterCount masters, FanOut fanOut) {
+            Transcript transcript, FlushConsents consents, StillThere stillThere, MasterCount masters, FanOut fanOut) {
         this.transcript = transcript;
-        this.force = force;
+        this.consents = consents;
         this.stillThere = stillThere;
         this.masters = masters;
         this.fanOut = fanOut;
@@ -57,11 +57,10 @@ final class PowerOffLook {
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
         List<Target> earlier = debts.nodesBefore(going);
-        boolean forced = !flush.isEmpty()
-                && force.wasConfirmed(rootId, "proceed", flush.get(0).at());
+        
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, assignment.runner());
         Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty();
-        return new BeforePowerOff(flush, forced, off, volumes, machines, sightings, quorumLost);
+        return new BeforePowerOff(flush, consents.of(rootId, flush), off, volumes, machines, sightings, quorumLost);
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */

@@ -92,8 +92,9 @@ final class PowerOffNodes implements Step {
         }
         if (owed.isPresent()) {
             // if a person skips this failure, the run goes on without these nodes
-            records.change(assignment.rootId(), before -> before.withFailed(List.copyOf(going)));
-            return Outcome.disturbed(owed.get().failure());
+            Failure failure = owed.get().failure();
+going.addAll(failure.objects());
+return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
         }
         return powerOff(assignment, machineIds);
     }
@@ -101,8 +102,7 @@ final class PowerOffNodes implements Step {
     private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
         controllers.beforeChange(assignment.rootId(), machineIds.keySet(), assignment.runner());
         Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
-        refused.ifPresent(
-                failure -> records.change(assignment.rootId(), before -> before.withFailed(failure.objects())));
+        
         return refused.map(Outcome::disturbed).orElseGet(Outcome::done);
     }
 }

@@ -36,13 +36,13 @@ final class PowerOffSentences {
     static Failure snapshotsLeft(List<String> volumes) {
         return debt("Snapshots of this run are still there: %s. No node goes off before they are gone."
                         .formatted(String.join(", ", volumes)))
-                .withObjects(volumes);
+                ;
     }
 
     static Failure snapshotsArriving(List<String> volumes) {
         return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
                         .formatted(Naming.firstFew(volumes, MOST_NAMED)))
-                .withObjects(volumes);
+                ;
     }
 
     static Failure quorumLost(ShutdownPlan plan, String why) {

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.transcript.Question;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -54,7 +56,8 @@ final class RestartVolumes implements Step {
 
     private static final int NAMED = 5;
 
-    private final Transcript transcript;
+    private final Decisions decisions;
+private final Transcript transcript;
     private final Leases leases;
     private final Inventory inventory;
     private final ApprovedPlan plans;
@@ -62,8 +65,8 @@ final class RestartVolumes implements Step {
     private final Clock clock;
 
     RestartVolumes(
-            Transcript transcript, Leases leases, Inventory inventory, ApprovedPlan plans, FanOut fanOut, Clock clock) {
-        this.transcript = transcript;
+            Decisions decisions, Transcript transcript, Leases leases, Inventory inventory, ApprovedPlan plans, FanOut fanOut, Clock clock) {
+        this.decisions = decisions; this.transcript = transcript;
         this.leases = leases;
         this.inventory = inventory;
         this.plans = plans;
@@ -106,8 +109,7 @@ final class RestartVolumes implements Step {
     }
 
     private void mustBeChosen(Assignment assignment) {
-        boolean chosen = transcript.lastDecisions(assignment.rootId(), 1).stream()
-                .anyMatch(decision -> decision.choice().equals(CHOICE));
+        boolean chosen = decisions.latest(assignment.rootId(), decision -> decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES).filter(decision -> decision.is(CHOICE)).isPresent();
         if (!chosen) {
             throw new StepRefused(Failure.of(assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
                     .skippedBy("The volumes stay as they are."));

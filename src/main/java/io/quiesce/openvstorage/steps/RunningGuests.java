@@ -59,10 +59,11 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
         return Target.listOf(plan.cluster(), names);
     }
 
-    RunningGuests only(Set<String> names) {
+    /** Returns the machines that a decision covers, see {@link DrainRow#key}. */
+RunningGuests only(Set<String> keys) {
         Map<Target, List<VirtualMachine>> named = new TreeMap<>(running);
         named.replaceAll((target, onNode) -> onNode.stream()
-                .filter(machine -> names.contains(machine.name()))
+                .filter(machine -> keys.contains(row(target, machine).key()))
                 .toList());
         return new RunningGuests(named, failed);
     }
@@ -101,14 +102,17 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
     List<DrainRow> rows(ShutdownPlan plan) {
         List<DrainRow> rows = new ArrayList<>();
         running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(
-                new DrainRow(machine.name(), target.node(), machine.state().word()))));
+                row(target, machine))));
         plan.machines().stream()
                 .filter(machine -> failed.containsKey(new Target(plan.cluster(), machine.node())))
                 .forEach(machine -> rows.add(new DrainRow(machine.name(), machine.node(), "not known")));
         return rows;
     }
 
-    /** Returns the failure about the nodes that could not be read. */
+    private static DrainRow row(Target target, VirtualMachine machine) {
+ return new DrainRow(machine.name(), target.node(), machine.state().word()); }
+
+/** Returns the failure about the nodes that could not be read. */
     Failure failure(String step, String whatSkipMeans) {
         return Failures.onNodes(step, notRead(), whatSkipMeans).withSilent(silentNodes());
     }

@@ -52,6 +52,6 @@ final class SampleFlush implements Step {
         // lets the run page keep showing the progress of the other nodes
         drains.keep(assignment, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), answers.leftOut());
-        return Outcome.disturbed(phase.remember(assignment, silence.get().adding(others)));
+        return Outcome.disturbed(silence.get().adding(others));
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.stream.Stream;
+import io.quiesce.work.Step;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.steps.RecordPerRun;
@@ -25,7 +28,11 @@ final class ShutdownRecords {
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
-    private final RunMemos memos;
+    /** What people skip at these steps is left out of the flush and of the power-off. */
+private static final Set<String> LEAVING_OUT = Stream.concat(FlushPhase.STEPS.stream(), Stream.of(Step.beanOf(PowerOffNodes.class), Step.beanOf(WaitUntilDown.class))).collect(Collectors.toUnmodifiableSet());
+
+private final RunMemos memos;
+private final Decisions decisions;
     private final RecordPerRun<ShutdownRecord> records;
 
     /** The record of a run, and when it was begun. */
@@ -40,14 +47,16 @@ final class ShutdownRecords {
         }
     }
 
-    ShutdownRecords(RunMemos memos, Leases leases) {
-        this.memos = memos;
+    ShutdownRecords(RunMemos memos, Decisions decisions, Leases leases) {
+        this.memos = memos; this.decisions = decisions;
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
     ShutdownRecord of(String rootId) {
-        return records.of(rootId);
-    }
+        return withSkips(rootId, records.of(rootId)); }
+
+private ShutdownRecord withSkips(String rootId, ShutdownRecord stored) {
+ return stored.withLeftOut(List.copyOf(decisions.skipped(rootId, LEAVING_OUT))); }
 
     void change(String rootId, UnaryOperator<ShutdownRecord> change) {
         records.change(rootId, change);
@@ -82,7 +91,7 @@ final class ShutdownRecords {
 
     private List<DatedShutdownRecord> latest(String cluster) {
         return memos.latest(MemoKind.SHUTDOWN, cluster, MOST_READ).stream()
-                .map(row -> new DatedShutdownRecord(row.rootId(), row.madeAt(), records.read(row.body())))
+                .map(row -> new DatedShutdownRecord(row.rootId(), row.madeAt(), withSkips(row.rootId(), records.read(row.body()))))
                 .toList();
     }
 

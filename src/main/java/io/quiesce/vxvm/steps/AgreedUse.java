@@ -1,65 +1,46 @@
 package io.quiesce.vxvm.steps;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.json.Json;
 import io.quiesce.steps.DrainRow;
-import io.quiesce.transcript.Sample;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.Decision;
+import io.quiesce.work.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.springframework.stereotype.Component;
 
 /**
- * Limits a forced leave to the holders that two people agreed to cut off. Both saw the sample on which the first of them
- * decided. Sampling goes on until the second confirms, and the consent does not cover holders of those later samples.
+ * The holders of shared volumes that two people agreed to cut off.
+ *
+ * @param confirmedBy the second person; empty if the leave is not forced
  */
-@Component
-final class AgreedUse {
+record AgreedUse(Optional<String> confirmedBy, Set<String> holders) {
 
-    private static final String SUBJECT = "a sample of a drain";
+    private static final AgreedUse NONE = new AgreedUse(Optional.empty(), Set.of());
 
-    private final Transcript transcript;
+    /** A retry of these steps starts the drain again, and ends the earlier consent. */
+    private static final Set<String> CLOSING = Set.of(
+            Step.beanOf(SampleOpenVolumes.class),
+            Step.beanOf(UnmountFileSystems.class),
+            Step.beanOf(ProveVolumesClosed.class));
 
-    AgreedUse(Transcript transcript) {
-        this.transcript = transcript;
-    }
-
-    /** Returns the current holders that the consent does not cover; all of them if the leave is not forced. */
-    List<DrainRow> uncoveredHolders(String rootId, LeaveRecord record, List<DrainRow> holders) {
-        List<String> requests = record.isForced() ? transcript.shownWhen(rootId, "offline-anyway") : List.of();
-        if (requests.isEmpty()) {
-            return holders;
+    /** @param decisions the decisions of the run, oldest first */
+    static AgreedUse of(List<Decision> decisions) {
+        AgreedUse agreed = NONE;
+        for (Decision decision : decisions) {
+            if (decision.isConfirmed("offline-anyway")) {
+                agreed = new AgreedUse(decision.confirmedBy(), decision.objects());
+            } else if (decision.is(Decision.RETRY) && CLOSING.contains(decision.step())) {
+                agreed = NONE;
+            }
         }
-        JsonNode drain =
-                Json.readTree(SUBJECT, requests.get(requests.size() - 1)).path("drain");
-        // people can write the variables of a form, so only a stored sample counts
-        return transcript.samples(rootId, SampleOpenVolumes.DRAIN).stream()
-                .filter(sample -> sample.left() == drain.path("left").asLong())
-                .filter(sample -> Json.readTree(SUBJECT, sample.rest()).equals(drain.path("rows")))
-                .findFirst()
-                .map(sample -> uncoveredHolders(sample.left(), rows(sample), holders))
-                .orElse(holders);
+        return agreed;
     }
 
-    /**
-     * A sample lists at most 100 holders. For the rest, the consent covers only their number.
-     *
-     * @param count the total number of holders in the sample
-     * @param agreed the holders that the sample lists
-     */
-    static List<DrainRow> uncoveredHolders(long count, List<DrainRow> agreed, List<DrainRow> holders) {
-        Set<String> agreedKeys = agreed.stream().map(AgreedUse::key).collect(Collectors.toSet());
-        List<DrainRow> unnamed =
-                holders.stream().filter(row -> !agreedKeys.contains(key(row))).toList();
-        return unnamed.size() <= count - agreed.size() ? List.of() : unnamed;
+    boolean isForced() {
+        return confirmedBy.isPresent();
     }
 
-    private static String key(DrainRow row) {
-        return row.state() + "\n" + row.what();
-    }
-
-    private static List<DrainRow> rows(Sample sample) {
-        return List.of(Json.read(SUBJECT, sample.rest(), DrainRow[].class));
+    /** Returns the current holders that the consent does not cover. */
+    List<DrainRow> uncovered(List<DrainRow> current) {
+        return current.stream().filter(row -> !holders.contains(row.key())).toList();
     }
 }

@@ -104,7 +104,7 @@ final class LeaveCluster implements Step {
 
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
         Reading<Openness> openness = round.readOpenness();
-        if (mayAskAgain(plan, record, openness)) {
+        if (mayAskAgain(round, plan, record, openness)) {
             Optional<Outcome> refused = recordAnswer(round, plan, record, sendRequest(round, plan));
             if (refused.isPresent()) {
                 return refused.get();
@@ -115,15 +115,15 @@ final class LeaveCluster implements Step {
 
     /**
      * Whether to send the same request again. An unconfirmed request may start the leave, so the volumes must be closed
-     * unless the leave is forced. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
+     * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
      * is unnecessary, because the first answer is final.
      */
-    private static boolean mayAskAgain(LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+    private static boolean mayAskAgain(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
         if (record.leave() == LeaveProgress.ACCEPTED) {
             return plan.actor() == Actor.NONE;
         }
-        return openness instanceof Reading.Read<Openness> read
-                && (record.isForced() || read.value().allClosed());
+        AgreedUse agreed = round.agreedUse();
+return openness instanceof Reading.Read<Openness> read && (read.value().allClosed() || (agreed.isForced() && agreed.uncovered(HeldVolumes.all(plan.node(), read.value())).isEmpty()));
     }
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */

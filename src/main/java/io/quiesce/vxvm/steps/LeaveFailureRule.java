@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.transcript.DecisionScope;
 import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
 import io.quiesce.work.Step;
@@ -14,11 +15,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveFailureRule implements DecisionRule {
 
-    /** A retry of these steps cancels the consent of two people to go on with volumes in use. */
-    private static final Set<String> CLOSING = Set.of(
-            Step.nameOf(SampleOpenVolumes.class),
-            Step.nameOf(UnmountFileSystems.class),
-            Step.nameOf(ProveVolumesClosed.class));
+    
 
     private final LeaveRecords records;
 
@@ -37,18 +34,15 @@ final class LeaveFailureRule implements DecisionRule {
     }
 
     @Override
-    public void answered(String rootId, String choice, String person) {
+    public void check(String rootId, String choice, DecisionScope scope) {
         LeaveRecord record = records.of(rootId);
-        if (choice.equals("retry") && CLOSING.contains(record.failed())) {
-            // a retry may find new users of the volumes, so the earlier consent no longer applies
-            records.change(rootId, LeaveRecord::withoutForce);
-        }
-        boolean watchFailed = record.failed().equals(Step.nameOf(SampleRecovery.class));
+        
+        boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
             throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."
                     + " Try again, or skip what could not be proved.");
         }
-        boolean leaveFailed = record.failed().equals(Step.nameOf(LeaveCluster.class));
+        boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
         if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
             throw new DecisionRefused(
                     record.node() + " has not been asked to leave, so there is nothing to skip: try again or abandon.");

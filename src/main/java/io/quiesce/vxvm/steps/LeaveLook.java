@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveLook {
 
-    private final LeaveRecords records;
+    
     private final ClusterMembers members;
-    private final AgreedUse agreed;
+    
 
-    LeaveLook(LeaveRecords records, ClusterMembers members, AgreedUse agreed) {
-        this.records = records;
+    LeaveLook( ClusterMembers members) {
+        
         this.members = members;
-        this.agreed = agreed;
+        
     }
 
     /** @param own the membership that the caller has just read from the node */
@@ -32,7 +32,7 @@ final class LeaveLook {
             return new BeforeLeave(
                     own, Map.of(), Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
-        LeaveRecord record = records.of(round.rootId());
+        AgreedUse agreed = round.agreedUse();
         Reading<Openness> openness = round.readOpenness();
         List<DrainRow> holders = openness.asOptional()
                 .map(open -> HeldVolumes.all(plan.node(), open))
@@ -42,7 +42,7 @@ final class LeaveLook {
                 members.memberships(plan.cluster(), plan.survivors(), round.runner()),
                 plan.actor() == Actor.VCS ? Optional.of(round.readServiceGroups()) : Optional.empty(),
                 openness,
-                record.isForced(),
-                agreed.uncoveredHolders(round.rootId(), record, holders));
+                agreed.isForced(),
+                agreed.uncovered( holders));
     }
 }

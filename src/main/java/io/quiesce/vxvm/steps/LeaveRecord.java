@@ -16,8 +16,6 @@ import java.util.stream.Stream;
  * @param applications the inventory's applications that were halted, in this order
  * @param mounts the mounts that the run unmounted without VCS, in this order
  * @param primaries mount points whose CFS primary was moved away from the node
- * @param force the person who confirmed leaving with volumes in use; empty if the leave is not forced
- * @param failed the display name of the step that failed last; empty if none did
  * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
  */
 record LeaveRecord(
@@ -26,13 +24,13 @@ record LeaveRecord(
         List<String> applications,
         List<ClusterMount> mounts,
         List<String> primaries,
-        String force,
+        
         LeaveProgress leave,
-        String failed,
+        
         Map<String, Map<String, Long>> recovered) {
 
     static final LeaveRecord EMPTY =
-            new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), "", LeaveProgress.NOT_ASKED, "", Map.of());
+            new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of());
 
     LeaveRecord {
         groups = List.copyOf(groups);
@@ -43,54 +41,44 @@ record LeaveRecord(
     }
 
     LeaveRecord withNode(String name) {
-        return new LeaveRecord(name, groups, applications, mounts, primaries, force, leave, failed, recovered);
+        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered);
     }
 
     LeaveRecord withGroup(GroupMove group) {
         return new LeaveRecord(
-                node, added(groups, group), applications, mounts, primaries, force, leave, failed, recovered);
+                node, added(groups, group), applications, mounts, primaries, leave, recovered);
     }
 
     LeaveRecord withApplication(String name) {
         return new LeaveRecord(
-                node, groups, added(applications, name), mounts, primaries, force, leave, failed, recovered);
+                node, groups, added(applications, name), mounts, primaries, leave, recovered);
     }
 
     LeaveRecord withMount(ClusterMount mount) {
         return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
                 ? this
                 : new LeaveRecord(
-                        node, groups, applications, added(mounts, mount), primaries, force, leave, failed, recovered);
+                        node, groups, applications, added(mounts, mount), primaries, leave, recovered);
     }
 
     LeaveRecord withPrimary(String point) {
         return new LeaveRecord(
-                node, groups, applications, mounts, added(primaries, point), force, leave, failed, recovered);
+                node, groups, applications, mounts, added(primaries, point), leave, recovered);
     }
 
-    LeaveRecord withForce(String person) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, person, leave, failed, recovered);
-    }
-
-    LeaveRecord withoutForce() {
-        return withForce(EMPTY.force);
-    }
+    
 
     LeaveRecord withLeave(LeaveProgress now) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, force, now, failed, recovered);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered);
     }
 
-    LeaveRecord withFailed(String step) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, force, leave, step, recovered);
-    }
+    
 
     LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, force, leave, failed, blocks);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks);
     }
 
-    boolean isForced() {
-        return !force.isEmpty();
-    }
+    
 
     /** Whether this run may have made the node leave. */
     boolean isPastReturn() {

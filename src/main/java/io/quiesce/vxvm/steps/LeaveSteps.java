@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps;
 
+import io.quiesce.transcript.Decisions;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -27,14 +28,14 @@ final class LeaveSteps {
     private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
-    private final LeaveRecords records;
+    private final Decisions decisions;
     private final VxvmSettings settings;
     private final Drains drains;
     private final Transcript transcript;
     private final Clock clock;
 
-    LeaveSteps(LeaveRecords records, VxvmSettings settings, Drains drains, Transcript transcript, Clock clock) {
-        this.records = records;
+    LeaveSteps(Decisions decisions, VxvmSettings settings, Drains drains, Transcript transcript, Clock clock) {
+        this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
@@ -80,10 +81,8 @@ final class LeaveSteps {
         return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
     }
 
-    /** Records which step failed. {@link LeaveFailureRule} restricts the operator's choices by that step. */
-    void recordFailedStep(String rootId, String step) {
-        records.change(rootId, record -> record.withFailed(step));
-    }
+    /** Returns the holders that two people agreed to cut off in this run. */
+AgreedUse agreedUse(String rootId) { return AgreedUse.of(decisions.of(rootId)); }
 
     static String sentence(String why) {
         return why.endsWith(".") ? why : why + ".";

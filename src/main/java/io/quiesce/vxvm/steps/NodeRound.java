@@ -86,7 +86,7 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
 
     /** Fails the step, so that the operator decides how to go on. */
     Outcome failed(String text) {
-        return Outcome.failed(recordFailure(text));
+        return Outcome.failed(failure(text));
     }
 
     Outcome unanswered(NotRead<?> reading) {
@@ -95,11 +95,13 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
 
     /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
     Outcome disturbed(String text) {
-        return Outcome.disturbed(recordFailure(text));
+        return Outcome.disturbed(failure(text));
     }
 
-    private Failure recordFailure(String text) {
-        steps.recordFailedStep(rootId(), step);
+    AgreedUse agreedUse() { return steps.agreedUse(rootId()); }
+
+private Failure failure(String text) {
+        
         Failure failure = Failure.of(step, text).onNodes(List.of(node.node()));
         return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
     }

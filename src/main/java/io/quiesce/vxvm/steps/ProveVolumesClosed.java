@@ -26,17 +26,17 @@ final class ProveVolumesClosed implements Step {
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
     private final ApprovedPlan plans;
-    private final LeaveRecords records;
+    
     private final LeaveSteps steps;
-    private final AgreedUse agreed;
+    
     private final Transcript transcript;
 
     ProveVolumesClosed(
-            ApprovedPlan plans, LeaveRecords records, LeaveSteps steps, AgreedUse agreed, Transcript transcript) {
+            ApprovedPlan plans,  LeaveSteps steps, Transcript transcript) {
         this.plans = plans;
-        this.records = records;
+        
         this.steps = steps;
-        this.agreed = agreed;
+        
         this.transcript = transcript;
     }
 
@@ -57,10 +57,10 @@ final class ProveVolumesClosed implements Step {
     }
 
     private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
-        LeaveRecord record = records.of(round.rootId());
-        List<DrainRow> unagreed = agreed.uncoveredHolders(round.rootId(), record, open);
-        if (record.isForced() && unagreed.isEmpty()) {
-            transcript.note(round.rootId(), VxvmStepSentences.leavesAnyway(node, record.force(), open));
+        AgreedUse agreed = round.agreedUse();
+        List<DrainRow> unagreed = agreed.uncovered( open);
+        if (agreed.isForced() && unagreed.isEmpty()) {
+            transcript.note(round.rootId(), VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
             return Outcome.done();
         }
         return round.againWithin(

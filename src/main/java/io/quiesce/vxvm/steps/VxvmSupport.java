@@ -84,13 +84,7 @@ public final class VxvmSupport implements StackSupport {
                 : Optional.empty();
     }
 
-    /** Overwrites the recorded step, so that {@link LeaveFailureRule} does not judge by an earlier failure. */
-    @Override
-    public void sharedStepFailed(String rootId, String step) {
-        if (!records.getObject().of(rootId).failed().isEmpty()) {
-            records.getObject().change(rootId, record -> record.withFailed(step));
-        }
-    }
+    
 
     /** The run owes nothing once the node was asked to leave. Restoring the node is then the job of the rejoin. */
     @Override

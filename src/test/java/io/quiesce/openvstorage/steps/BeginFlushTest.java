@@ -1,5 +1,8 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.Optional;
+import io.quiesce.transcript.SampleDecisions;
+import io.quiesce.transcript.Decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.transcript.RecordedDecision;
@@ -11,8 +14,7 @@ class BeginFlushTest {
 
     private static final ShutdownRecord BEGUN = ShutdownRecord.EMPTY.withFlushed(true);
 
-    private static List<RecordedDecision> last(String choice) {
-        return List.of(new RecordedDecision(Instant.EPOCH, "Resolve failure", "olga", choice, ""));
+    private static Optional<Decision> last(String choice) { return Optional.of(SampleDecisions.atFailure(choice, "beginFlush"));
     }
 
     @Test
@@ -22,8 +24,8 @@ class BeginFlushTest {
 
     @Test
     void theFirstAttemptRemovesNothing() {
-        assertThat(BeginFlush.isRetry(BEGUN, last("approve"))).isFalse();
-        assertThat(BeginFlush.isRetry(BEGUN, List.of())).isFalse();
+        assertThat(BeginFlush.isRetry(BEGUN, last("skip"))).isFalse();
+        assertThat(BeginFlush.isRetry(BEGUN, Optional.empty())).isFalse();
         assertThat(BeginFlush.isRetry(ShutdownRecord.EMPTY, last("retry"))).isFalse();
     }
 }

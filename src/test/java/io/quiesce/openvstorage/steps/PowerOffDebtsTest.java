@@ -58,14 +58,16 @@ class PowerOffDebtsTest {
     private static final VolumeSample NO_SNAPSHOTS =
             new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
 
-    private static PowerOffDebts debts(String... leftOut) {
+    private static final FlushConsent ONLY_A = new FlushConsent(Set.of("vp1/a"), Set.of("vp1/a"));
+
+private static PowerOffDebts debts(String... leftOut) {
         return new PowerOffDebts(PLAN, ShutdownRecord.EMPTY, Set.of(leftOut));
     }
 
     /** The samples of the flush found so many volumes left. No machine runs. */
     private static BeforePowerOff flushed(boolean forced, long... left) {
         return new BeforePowerOff(
-                samples(left), forced, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty());
+                samples(left), forced ? ONLY_A : FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     private static List<Sample> samples(long... left) {
@@ -100,6 +102,23 @@ class PowerOffDebtsTest {
     }
 
     @Test
+    void givingUpOneVolumeCoversNoOtherThatIsUnflushed() {
+        FlushConsent ofAnother = new FlushConsent(Set.of("vp1/a"), Set.of("vp2/c"));
+
+        assertThat(owed(debts(), flushed(true, 3, 2))).isPresent();
+        assertThat(owed(debts(), new BeforePowerOff(samples(3, 1), ofAnother, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty()))).isPresent();
+    }
+
+    @Test
+    void givingUpOneVolumeDoesNotCoverTheArrivingSnapshotOfAnother() {
+        FlushConsent ofAnother = new FlushConsent(Set.of("vp2/c"), Set.of("vp2/c"));
+        BeforePowerOff seen = new BeforePowerOff(samples(1), ofAnother, Set.of(), withVolume(VolumeState.PENDING, false).volumes(), NO_GUESTS, Map.of(), Optional.empty());
+
+        assertThat(debts().isOnItsWay(seen)).isTrue();
+        assertThat(debts().first(seen).orElseThrow().objects()).as("what one person's skip would exempt").isEmpty();
+    }
+
+    @Test
     void whatPeopleLeftOutIsNotOwed() {
         assertThat(owed(debts("vp1/a", "vp1/b", "m1"), flushed(false))).isEmpty();
         assertThat(owed(debts("vp1", "vp2"), flushed(false))).isEmpty();
@@ -113,7 +132,7 @@ class PowerOffDebtsTest {
                 "vp1", "a", Optional.empty(), state, "", noSize, noSize, List.of(snapshots), Optional.empty());
         VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
-                samples(0), forced, Set.of(), Optional.of(left), NO_GUESTS, Map.of(), Optional.empty());
+                samples(0), forced ? ONLY_A : FlushConsent.NONE, Set.of(), Optional.of(left), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     @Test
@@ -132,7 +151,7 @@ class PowerOffDebtsTest {
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
         assertThat(debts().first(new BeforePowerOff(
-                        samples(0), false, Set.of(), Optional.of(silent), NO_GUESTS, Map.of(), Optional.empty())))
+                        samples(0), FlushConsent.NONE, Set.of(), Optional.of(silent), NO_GUESTS, Map.of(), Optional.empty())))
                 .hasValueSatisfying(
                         failure -> assertThat(failure.whatSkipMeans()).isEqualTo("The nodes stay on."));
     }
@@ -148,7 +167,7 @@ class PowerOffDebtsTest {
 
     private static BeforePowerOff later(VolumeSample volumes) {
         return new BeforePowerOff(
-                samples(3), false, Set.of("e1"), Optional.of(volumes), NO_GUESTS, Map.of(), Optional.empty());
+                samples(3), FlushConsent.NONE, Set.of("e1"), Optional.of(volumes), NO_GUESTS, Map.of(), Optional.empty());
     }
 
     /** The framework goes on making snapshots until its masters are off. */
@@ -192,7 +211,7 @@ class PowerOffDebtsTest {
         unknown.forEach((node, why) -> failed.put(node, new Reading.NotRead<>(why, refused)));
         RunningGuests guests = new RunningGuests(running, failed);
         return new BeforePowerOff(
-                samples(0), false, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of(), Optional.empty());
+                samples(0), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of(), Optional.empty());
     }
 
     @Test
@@ -235,7 +254,7 @@ class PowerOffDebtsTest {
 
         assertThat(new PowerOffDebts(ofM1, ShutdownRecord.EMPTY, Set.of())
                         .first(new BeforePowerOff(
-                                List.of(), false, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), lost)))
+                                List.of(), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), lost)))
                 .hasValueSatisfying(failure -> {
                     assertThat(failure.text()).isEqualTo("m1: 1 of 3 masters would be left.");
                     assertThat(failure.whatSkipMeans()).isEqualTo("The server stays on.");
@@ -286,6 +305,6 @@ class PowerOffDebtsTest {
     private static BeforePowerOff earlier(CommandResult probe) {
         Map<Target, Sighting> earlier = Map.of(M1, new Sighting(probe, Optional.empty()));
         return new BeforePowerOff(
-                samples(0), false, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier, Optional.empty());
+                samples(0), FlushConsent.NONE, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier, Optional.empty());
     }
 }

@@ -35,16 +35,7 @@ class ShutdownRecordTest {
         assertThat(record.machines()).hasSize(1);
     }
 
-    @Test
-    void goesOnWithoutExactlyWhatFailed() {
-        ShutdownRecord record = ShutdownRecord.EMPTY
-                .withFailed(List.of("vp/v1"))
-                .withFailed(List.of("vp/v2", "vp/v3"))
-                .withoutFailed();
-
-        assertThat(record.leftOut()).containsExactly("vp/v2", "vp/v3");
-        assertThat(record.failed()).isEmpty();
-    }
+    
 
     @Test
     void keepsTheOrderInWhichNodesWentDownAndEachOnce() {

@@ -1,44 +1,64 @@
 package io.quiesce.vxvm.steps;
 
-import static io.quiesce.vxvm.steps.AgreedUse.uncoveredHolders;
+import static io.quiesce.transcript.SampleDecisions.atFailure;
+import static io.quiesce.transcript.SampleDecisions.atWait;
+import static io.quiesce.transcript.SampleDecisions.confirmed;
+import static io.quiesce.transcript.SampleDecisions.plain;
+import static io.quiesce.transcript.SampleDecisions.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.DrainRow;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Question;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class AgreedUseTest {
 
-    private static final DrainRow RMAN =
-            new DrainRow("pid 4242 (rman, user oracle)", "vx-3", "oradg/oravol", "process");
-    private static final DrainRow OTHER =
-            new DrainRow("pid 4243 (rman, user oracle)", "vx-3", "oradg/oravol", "process");
+    private static final DrainRow ORACLE = holder("pid 42 (oracle)", "dg/data");
 
-    @Test
-    void holdsForWhatWasShownAndForNothingElse() {
-        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(RMAN))).isEmpty();
-        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(RMAN, OTHER))).containsExactly(OTHER);
+    private static DrainRow holder(String name, String volume) {
+        return DrainRow.ofUser(name, "vx-3", volume, "process", "program");
+    }
+
+    private static Decision force(List<DrainRow> holders) {
+        return atWait("offline-anyway", "sampleOpenVolumes", holders.stream().map(DrainRow::key).toArray(String[]::new));
     }
 
     @Test
-    void doesNotCoverTheSameProgramOnAnotherVolume() {
-        DrainRow elsewhere = new DrainRow(RMAN.what(), "vx-3", "oradg/archvol", "process");
+    void coversTheListedHoldersOnTheListedVolumesOnly() {
+        AgreedUse agreed = AgreedUse.of(List.of(confirmed(force(List.of(ORACLE)))));
+        DrainRow otherVolume = holder("pid 42 (oracle)", "dg/logs");
+        DrainRow otherProgram = holder("pid 7 (tar)", "dg/data");
 
-        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(elsewhere))).containsExactly(elsewhere);
-    }
-
-    /** A sample names at most 100 holders and only counts the rest. */
-    @Test
-    void coversUnnamedHoldersUpToTheirNumber() {
-        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER))).isEmpty();
-        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(RMAN, OTHER, OTHER)))
-                .containsExactly(OTHER, OTHER);
-        assertThat(uncoveredHolders(2, List.of(RMAN), List.of(OTHER, OTHER))).containsExactly(OTHER, OTHER);
-        assertThat(uncoveredHolders(1, List.of(RMAN), List.of(OTHER))).containsExactly(OTHER);
+        assertThat(agreed.confirmedBy()).contains("arno");
+        assertThat(agreed.uncovered(List.of(ORACLE, otherVolume, otherProgram))).containsExactly(otherVolume, otherProgram);
     }
 
     @Test
-    void anEmptySampleCoversNobody() {
-        assertThat(uncoveredHolders(0, List.of(), List.of(RMAN))).containsExactly(RMAN);
+    void aNewHolderDoesNotTakeThePlaceOfOneThatHasGoneFromALongList() {
+        List<DrainRow> many = IntStream.range(0, 150).mapToObj(pid -> holder("pid " + pid, "dg/data")).toList();
+
+        AgreedUse agreed = AgreedUse.of(List.of(confirmed(force(many))));
+
+        assertThat(agreed.uncovered(List.of(many.get(149), ORACLE))).containsExactly(ORACLE);
+    }
+
+    @Test
+    void noOtherConfirmationForcesTheLeave() {
+        AgreedUse agreed = AgreedUse.of(List.of(
+                confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))));
+
+        assertThat(agreed.isForced()).isFalse();
+        assertThat(agreed.uncovered(List.of(ORACLE))).containsExactly(ORACLE);
+    }
+
+    @Test
+    void onlyARetryOfTheClosingEndsTheConsent() {
+        Decision forced = confirmed(force(List.of(ORACLE)));
+
+        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "unmountFileSystems"))).isForced()).isFalse();
+        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "leaveCluster"))).isForced()).isTrue();
     }
 }

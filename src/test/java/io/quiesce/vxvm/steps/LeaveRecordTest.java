@@ -81,19 +81,15 @@ class LeaveRecordTest {
         assertThat(record.isPastReturn()).isFalse();
     }
 
-    @Test
-    void isForcedOnlyByAPerson() {
-        assertThat(LeaveRecord.EMPTY.isForced()).isFalse();
-        assertThat(LeaveRecord.EMPTY.withForce("approver").isForced()).isTrue();
-    }
+    
 
     @Test
     void losesNothingWhenOneThingChanges() {
         LeaveRecord whole = whole();
 
-        LeaveRecord changed = whole.withLeave(LeaveProgress.OUT).withFailed("Verify leave");
+        LeaveRecord changed = whole.withLeave(LeaveProgress.OUT);
 
-        assertThat(changed.withLeave(whole.leave()).withFailed(whole.failed())).isEqualTo(whole);
+        assertThat(changed.withLeave(whole.leave())).isEqualTo(whole);
     }
 
     @Test
@@ -111,9 +107,9 @@ class LeaveRecordTest {
                 .withApplication("collector")
                 .withMount(new ClusterMount("datadg/datavol", "/data", "nightly", true, "backup", "vx-3", ""))
                 .withPrimary("/oradata")
-                .withForce("approver")
+                
                 .withLeave(LeaveProgress.ACCEPTED)
-                .withFailed("Leave cluster");
+                ;
     }
 
     /** Without the run that brought the node back, an older one would say that the node is still out. */

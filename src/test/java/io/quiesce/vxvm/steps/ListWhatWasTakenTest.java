@@ -30,7 +30,7 @@ class ListWhatWasTakenTest {
 
     @Test
     void isEmptyWhereNothingWasTaken() {
-        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3").withFailed("Halt service groups")))
+        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3")))
                 .isEmpty();
     }
 }
