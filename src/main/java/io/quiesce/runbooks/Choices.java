@@ -26,13 +26,15 @@ record Choices(
         Set<String> needComment,
         Set<String> forceful,
         Optional<String> question,
-        String cost, Optional<Question> declared, List<String> closedBy) {
+        String cost,
+        Optional<Question> declared,
+        List<String> closedBy) {
 
     Choices {
         allowed = List.copyOf(allowed);
         needComment = Set.copyOf(needComment);
         forceful = Set.copyOf(forceful);
-closedBy = List.copyOf(closedBy);
+        closedBy = List.copyOf(closedBy);
         if (allowed.isEmpty()) {
             throw new IllegalArgumentException("the user task " + task + " has no choices");
         }
@@ -50,12 +52,17 @@ closedBy = List.copyOf(closedBy);
         Optional<Question> declared = Optional.ofNullable(properties.get(Question.PROPERTY))
                 .filter(name -> Question.refusal(task, name, allowed).isEmpty())
                 .flatMap(Question::named);
-        return new Choices(task, allowed,
+        return new Choices(
+                task,
+                allowed,
                 Set.copyOf(listProperty(properties, "commentFor")),
                 Set.copyOf(listProperty(properties, "forceful")),
                 Optional.ofNullable(properties.get("question")).filter(text -> !text.isEmpty()),
-                properties.getOrDefault("cost", ""), declared,
- declared.isPresent() || properties.containsKey("closedBy") ? listProperty(properties, "closedBy") : UndeclaredQuestion.CLOSED_BY);
+                properties.getOrDefault("cost", ""),
+                declared,
+                declared.isPresent() || properties.containsKey("closedBy")
+                        ? listProperty(properties, "closedBy")
+                        : UndeclaredQuestion.CLOSED_BY);
     }
 
     /**

@@ -1,23 +1,23 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.DecisionScopes.Covered;
-import io.quiesce.transcript.DecisionScope;
-import io.quiesce.transcript.Answer.AnsweredTask;
-import io.quiesce.transcript.Answer;
-import io.quiesce.transcript.Question;
-import io.quiesce.transcript.Decisions;
+import static io.quiesce.runbooks.KeptForce.FORCE;
 import static io.quiesce.transcript.Question.APPROVE_PLAN;
 import static io.quiesce.transcript.Question.CONFIRM_FORCE;
 import static io.quiesce.transcript.Question.RESOLVE_FAILURE;
-import static io.quiesce.runbooks.KeptForce.FORCE;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.DecisionScopes.Covered;
+import io.quiesce.transcript.Answer;
+import io.quiesce.transcript.Answer.AnsweredTask;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.ForceToConfirm;
 import io.quiesce.transcript.ForcefulDecision;
+import io.quiesce.transcript.Question;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.GivenByCall;
 import io.quiesce.work.Work;
@@ -37,28 +37,34 @@ import org.springframework.stereotype.Component;
 @Component
 final class DecisionCheck {
 
-    
-
     private static final String RETRY_ONCE_MENDED = "retryOnceMended";
 
     private final Transcript transcript;
     private final Decisions decisions;
-private final DecisionScopes scopes;
-private final ForceToConfirm toConfirm;
+    private final DecisionScopes scopes;
+    private final ForceToConfirm toConfirm;
     private final KeptForce keptForce;
+    private final PlanAtApproval plan;
     private final Leases leases;
     private final List<DecisionRule> rules;
     private final Work work;
 
     DecisionCheck(
-            Transcript transcript, Decisions decisions, DecisionScopes scopes, ForceToConfirm toConfirm,
+            Transcript transcript,
+            Decisions decisions,
+            DecisionScopes scopes,
+            ForceToConfirm toConfirm,
             KeptForce keptForce,
+            PlanAtApproval plan,
             Leases leases,
             List<DecisionRule> rules,
             Work work) {
         this.transcript = transcript;
-        this.decisions = decisions; this.scopes = scopes; this.toConfirm = toConfirm;
+        this.decisions = decisions;
+        this.scopes = scopes;
+        this.toConfirm = toConfirm;
         this.keptForce = keptForce;
+        this.plan = plan;
         this.leases = leases;
         this.rules = List.copyOf(rules);
         this.work = work;
@@ -81,24 +87,34 @@ private final ForceToConfirm toConfirm;
         if (question == CONFIRM_FORCE) {
             checkSecondPerson(rootId, task, choice, person);
         }
-        Optional<Covered> force = choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
+        Optional<Covered> force =
+                choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
         DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
         askRules(rootId, task, choice, scope, person);
 
         String shown = shownValues(task).toString();
         if (question == CONFIRM_FORCE) {
-            toConfirm.close(rootId, task.getId(), choice.equals(SecondPerson.CONFIRM) ? Optional.of(person.name()) : Optional.empty());
+            toConfirm.close(
+                    rootId,
+                    task.getId(),
+                    choice.equals(SecondPerson.CONFIRM) ? Optional.of(person.name()) : Optional.empty());
         }
-        Optional<String> request = force.map(covered -> forceRequest(task, choices, covered).put("askedBy", person.name())
-                .put("choice", choice).put("comment", comment).toString());
-        request.ifPresent(text -> task.getExecution().getProcessInstance().setVariable(FORCE, SpinValues.jsonValue(text).create()));
-        AnsweredTask answered = new AnsweredTask(rootId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
+        Optional<String> request = force.map(covered -> forceRequest(task, choices, covered)
+                .put("askedBy", person.name())
+                .put("choice", choice)
+                .put("comment", comment)
+                .toString());
+        request.ifPresent(text -> task.getExecution()
+                .getProcessInstance()
+                .setVariable(FORCE, SpinValues.jsonValue(text).create()));
+        AnsweredTask answered = new AnsweredTask(
+                rootId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
         decisions.record(new Answer(answered, person.name(), choice, comment, shown, scope, request));
     }
 
     private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
-        SecondPerson second =
-                new SecondPerson(task.getName(), toConfirm.at(rootId, task.getId()).map(ForcefulDecision::person));
+        SecondPerson second = new SecondPerson(
+                task.getName(), toConfirm.at(rootId, task.getId()).map(ForcefulDecision::person));
         second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
         if (second.isWhoAsked(person.name())) {
             transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
@@ -109,7 +125,8 @@ private final ForceToConfirm toConfirm;
         throw new DecisionRefused(sentence);
     }
 
-    private void askRules(String rootId, TaskEntity task, String choice, DecisionScope scope, Respondent person) { Question question = question(task);
+    private void askRules(String rootId, TaskEntity task, String choice, DecisionScope scope, Respondent person) {
+        Question question = question(task);
         Optional<Lease> lease = leases.ofRunIfAny(rootId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
         String runbook = lease.map(Lease::runbook).orElse("");
@@ -121,7 +138,7 @@ private final ForceToConfirm toConfirm;
                     throw new DecisionRefused(why.get() + " " + refusal.get());
                 }
                 rule.check(rootId, choice, scope);
-rule.answered(rootId, choice, person.name());
+                rule.answered(rootId, choice, person.name());
             }
         }
     }
@@ -141,7 +158,8 @@ rule.answered(rootId, choice, person.name());
         }
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.assign(TaskRun.of(task), task.getProcessInstanceId(), task.getId());
-toConfirm.at(TaskRun.of(task), task.getId())
+            toConfirm
+                    .at(TaskRun.of(task), task.getId())
                     .map(ForcefulDecision::person)
                     .filter(person -> !person.isEmpty())
                     .ifPresent(task::addCandidateUser);
@@ -155,8 +173,9 @@ toConfirm.at(TaskRun.of(task), task.getId())
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.close(rootId, task.getId(), Optional.empty());
         }
-        List<String> closedBy = AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
-if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
+        List<String> closedBy =
+                AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
+        if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     rootId,
                     "The question '%s' closed by itself: the run goes on without an answer.".formatted(task.getName()));
@@ -169,10 +188,12 @@ if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone
         return question == APPROVE_PLAN && task.getVariable("planHash") == null ? Question.CUSTOM : question;
     }
 
-    private static ObjectNode forceRequest(TaskEntity task, Choices choices, Covered covered) { return Json.object()
+    private static ObjectNode forceRequest(TaskEntity task, Choices choices, Covered covered) {
+        return Json.object()
                 .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
                 .put("question", choices.question().orElse(task.getName()))
-                .put("note", covered.note()).set("what", withDisks(covered.rows()));
+                .put("note", covered.note())
+                .set("what", withDisks(covered.rows()));
     }
 
     /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */
@@ -189,6 +210,7 @@ if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone
     private ObjectNode shownValues(TaskEntity task) {
         Optional<TaskForm> form = TaskForm.of(task);
         ObjectNode shown = ShownValues.of(form, task);
+        plan.variable(task).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view));
         if (question(task) == CONFIRM_FORCE) {
             keptForce.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
         }

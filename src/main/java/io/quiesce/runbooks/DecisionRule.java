@@ -15,7 +15,8 @@ public interface DecisionRule {
         return "";
     }
 
-    default boolean isFor(Question question, String runbook) { return task().equals(question.idAt("")) && runbook.startsWith(runbooks());
+    default boolean isFor(Question question, String runbook) {
+        return task().equals(question.idAt("")) && runbook.startsWith(runbooks());
     }
 
     /** Returns why the choice is unavailable, as a short sentence shown with the question; empty if available. */

@@ -50,8 +50,8 @@ final class DecisionScopes {
     /** Returns the failure that the task is about; empty if there is none, or if the step has run again since. */
     Optional<DecisionScope> failure(TaskEntity task) {
         Question question = AskedQuestion.of(task);
-        boolean isAboutFailure = question == Question.RESOLVE_FAILURE
-                || (question == Question.CUSTOM && showsFailure(task));
+        boolean isAboutFailure =
+                question == Question.RESOLVE_FAILURE || (question == Question.CUSTOM && showsFailure(task));
         return isAboutFailure
                 ? failures.scopeOf(TaskRun.of(task), ShownValues.variable(task, "failure"))
                 : Optional.empty();

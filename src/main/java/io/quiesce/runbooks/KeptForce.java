@@ -1,10 +1,10 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.transcript.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.ForceToConfirm;
 import io.quiesce.transcript.ForcefulDecision;
+import io.quiesce.transcript.Question;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,8 @@ import org.springframework.stereotype.Component;
 /**
  * Supplies tasks with what a force covers, as stored in the database. <i>Confirm force</i> gets the first person's
  * decision, and ignores the process variables of the same names, because an administrator can change those. A question
- * about a drain gets the whole list, of which the variable holds only the beginning.
+ * about a drain gets the whole list, of which the variable holds only the beginning. An approval gets the
+ * stored plan.
  */
 @Component
 final class KeptForce {
@@ -31,26 +32,39 @@ final class KeptForce {
 
     private final ForceToConfirm kept;
     private final DecisionScopes scopes;
-private final Leases leases;
+    private final PlanAtApproval plan;
+    private final Leases leases;
 
-    KeptForce(ForceToConfirm kept, DecisionScopes scopes, Leases leases) { this.kept = kept; this.scopes = scopes;
+    KeptForce(ForceToConfirm kept, DecisionScopes scopes, PlanAtApproval plan, Leases leases) {
+        this.kept = kept;
+        this.scopes = scopes;
+        this.plan = plan;
         this.leases = leases;
     }
 
     /** Returns the values that override variables, by name. */
     Map<String, TypedValue> overridesAt(String taskId, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
-        if (task == null || task.getExecutionId() == null) { return Map.of(); }
-if (AskedQuestion.of(task) != Question.CONFIRM_FORCE) {
- return scopes.uncutDrain(task).map(drain -> Map.<String, TypedValue>of("drain", SpinValues.jsonValue(drain.toString()).create())).orElse(Map.of()); }
+        if (task == null || task.getExecutionId() == null) {
+            return Map.of();
+        }
+        if (AskedQuestion.of(task) != Question.CONFIRM_FORCE) {
+            Map<String, TypedValue> stored = new TreeMap<>();
+            plan.variable(task).ifPresent(view -> stored.put(PlanAtApproval.VARIABLE, json(view.toString())));
+            scopes.uncutDrain(task).ifPresent(drain -> stored.put("drain", json(drain.toString())));
+            return stored;
+        }
         String rootId = TaskRun.of(task);
         Map<String, TypedValue> overrides = new TreeMap<>();
         leases.ofRunIfAny(rootId)
                 .map(Lease::cluster)
                 .ifPresent(cluster -> overrides.put("cluster", Variables.stringValue(cluster)));
-        text(task).ifPresent(
-                        text -> overrides.put(FORCE, SpinValues.jsonValue(text).create()));
+        text(task).ifPresent(text -> overrides.put(FORCE, json(text)));
         return overrides;
+    }
+
+    private static TypedValue json(String text) {
+        return SpinValues.jsonValue(text).create();
     }
 
     /**
@@ -69,6 +83,9 @@ if (AskedQuestion.of(task) != Question.CONFIRM_FORCE) {
     }
 
     /** Returns the JSON that the second person reads; empty for a request by an earlier release, which stored none. */
-    Optional<String> text(TaskEntity task) { return kept.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::text).filter(text -> !text.isEmpty());
+    Optional<String> text(TaskEntity task) {
+        return kept.at(TaskRun.of(task), task.getId())
+                .map(ForcefulDecision::text)
+                .filter(text -> !text.isEmpty());
     }
 }

@@ -69,8 +69,6 @@ final class ShownValues {
         return shown;
     }
 
-    
-
     static JsonNode variable(VariableScope task, String name) {
         if (task.getVariableLocal(name + BEFORE_ANSWER) instanceof String saved) {
             return Json.readTree(name, saved);

@@ -1,12 +1,12 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.transcript.Question;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.transcript.ForceToConfirm;
 import io.quiesce.transcript.ForcefulDecision;
+import io.quiesce.transcript.Question;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -39,8 +39,8 @@ record UndeclaredQuestion(String task, String form, Set<String> choices) {
             Set.of("retry", "force_boot", "skip", "abandon"), Question.DECIDE_RABBITMQ);
 
     /** Anybody's question can have the choices of these, so the step whose result they show must be drawn too. */
-    private static final Map<Question, String> STEP_BEHIND = Map.of(
-            Question.RESOLVE_SERVICES, "lookAtServices", Question.REVIEW_DIFFERENCES, "compareWithBefore");
+    private static final Map<Question, String> STEP_BEHIND =
+            Map.of(Question.RESOLVE_SERVICES, "lookAtServices", Question.REVIEW_DIFFERENCES, "compareWithBefore");
 
     /**
      * @param isReleasedDiagram whether no task of the diagram declares its question

@@ -1,8 +1,5 @@
 package io.quiesce.runs;
 
-import io.quiesce.transcript.Decision.Confirmation;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Decision;
 import static java.time.ZoneOffset.UTC;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +8,9 @@ import io.quiesce.basics.Sha256;
 import io.quiesce.json.Json;
 import io.quiesce.runs.LeftOut.Treatment;
 import io.quiesce.transcript.BugReports;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Decision.Confirmation;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Repetition;
 import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
@@ -57,11 +57,12 @@ final class Evidence {
 
     private final JdbcClient jdbc;
     private final BugReports reports;
-private final Decisions decisions;
+    private final Decisions decisions;
 
     Evidence(JdbcClient jdbc, BugReports reports, Decisions decisions) {
         this.jdbc = jdbc;
-        this.reports = reports; this.decisions = decisions;
+        this.reports = reports;
+        this.decisions = decisions;
     }
 
     /** The drains of a run, in the order in which each was last sampled. */
@@ -291,7 +292,8 @@ private final Decisions decisions;
     private Optional<LeftOut> leftOut(String rootId, Decision decision, Treatment way) {
         String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
         String person = decision.confirmedBy().orElse(decision.person());
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         select t.PROC_INST_ID_ as instance, t.TASK_DEF_KEY_ as task, p.START_TIME_ as since,
                             d.decided_at as at, d.question is not null as typed
@@ -300,9 +302,21 @@ private final Decisions decisions;
                         join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
                         where d.root_id = ? and d.task_id = ?""")
                 .params(rootId, taskId)
-                .query((row, index) -> new AnsweredTask(row.getString(1), row.getString(2),
-                        row.getTimestamp(3).toInstant(), row.getTimestamp(4).toInstant(), row.getBoolean(5)))
-                .list().stream().findFirst().map(task -> new LeftOut(task.instance(), task.task(), way, confirmedAmount(rootId, decision, way, task).orElse(""), person));
+                .query((row, index) -> new AnsweredTask(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getTimestamp(3).toInstant(),
+                        row.getTimestamp(4).toInstant(),
+                        row.getBoolean(5)))
+                .list()
+                .stream()
+                .findFirst()
+                .map(task -> new LeftOut(
+                        task.instance(),
+                        task.task(),
+                        way,
+                        confirmedAmount(rootId, decision, way, task).orElse(""),
+                        person));
     }
 
     /**
@@ -316,14 +330,16 @@ private final Decisions decisions;
         if (decision.confirmation().isEmpty()) {
             return Optional.empty();
         }
-        boolean isBySet = way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
+        boolean isBySet =
+                way == Treatment.forced && answer.typed() && !decision.step().isEmpty();
         return jdbc.sql(
                         """
                         select remaining, unit from sample
                         where root_id = ? and taken_at between ? and ?
                         order by no desc fetch first 1 rows only""")
                 .params(rootId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
-                .query((row, index) -> DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
+                .query((row, index) ->
+                        DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
                 .optional();
     }
 

@@ -1,10 +1,8 @@
 package io.quiesce.runs;
 
-import io.quiesce.transcript.Question;
 import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Question;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A decision to go on although a step had work left.
@@ -33,7 +31,8 @@ record LeftOut(String instance, String activity, Treatment way, String what, Str
             if (decision.confirmedBy().isPresent()) {
                 return Optional.of(forced);
             }
-            boolean isAboutProblems = decision.question() == Question.RESOLVE_SERVICES || decision.question() == Question.REVIEW_DIFFERENCES;
+            boolean isAboutProblems = decision.question() == Question.RESOLVE_SERVICES
+                    || decision.question() == Question.REVIEW_DIFFERENCES;
             return isAboutProblems && decision.is("accept") ? Optional.of(accepted) : Optional.empty();
         }
     }

@@ -1,10 +1,10 @@
 package io.quiesce.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;

@@ -18,7 +18,9 @@ import java.util.List;
  * @param trend the progress so far, in one sentence
  * @param forecast how long the rest will take; empty if unknown
  */
-record DrainView(String name, String unit,
+record DrainView(
+        String name,
+        String unit,
         long left,
         long total,
         String why,
@@ -36,7 +38,8 @@ record DrainView(String name, String unit,
         String forecast = outlook.forecast()
                 .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
                 .orElse("");
-        return new DrainView(name, 
+        return new DrainView(
+                name,
                 Naming.unit(latest.total(), latest.unit()),
                 latest.left(),
                 latest.total(),

@@ -1,9 +1,8 @@
 package io.quiesce.steps;
 
-import java.util.function.Function;
-import io.quiesce.transcript.ListedObject;
 import io.quiesce.json.Json;
 import io.quiesce.steps.DrainProgress.DrainVerdict;
+import io.quiesce.transcript.ListedObject;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
@@ -17,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
@@ -72,7 +72,8 @@ public final class Drains {
      */
     public Outcome sampled(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
         DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
- return outcome(drain, progress, byAmount(progress), rows); }
+        return outcome(drain, progress, byAmount(progress), rows);
+    }
 
     /**
      * As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. A decision
@@ -80,7 +81,7 @@ public final class Drains {
      */
     Outcome sampled(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
         list(assignment, drain, rows, row -> "");
-DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
+        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
         return outcome(drain, progress, byAmount(progress), rows);
     }
 
@@ -136,11 +137,15 @@ DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left
     /** Stores a sample and returns all samples of the drain, oldest first. */
     public List<Sample> keep(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
         list(assignment, drain, rows, DrainRow::key);
-return keep(assignment, drain, unit, rows.size(), rows); }
+        return keep(assignment, drain, unit, rows.size(), rows);
+    }
 
-private void list(Assignment assignment, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
- transcript.recordList(assignment.workId(), drain, rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
-}
+    private void list(Assignment assignment, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+        transcript.recordList(
+                assignment.workId(),
+                drain,
+                rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
+    }
 
     private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
         List<Sample> before = transcript.samples(assignment.rootId(), drain);

@@ -1,14 +1,14 @@
 package io.quiesce.steps;
 
 import static io.quiesce.transcript.Decision.RETRY;
-import io.quiesce.transcript.DecisionScope;
-import io.quiesce.work.StepFailures;
-import io.quiesce.work.Failure;
-import io.quiesce.transcript.Decisions;
+
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.TaskQuestion;
 import io.quiesce.runbooks.TaskQuestions;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.work.Failure;
+import io.quiesce.work.StepFailures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,26 +25,27 @@ final class FailureQuestions {
     private static final String ITSELF = "Quiesce";
 
     private static final String OPERATOR = "operator";
-    
 
     private final TaskQuestions questions;
     private final TaskService tasks;
     private final FormService forms;
     private final IdentityService identity;
     private final Decisions decisions;
-private final StepFailures failures;
+    private final StepFailures failures;
 
     FailureQuestions(
             TaskQuestions questions,
             TaskService tasks,
             FormService forms,
             IdentityService identity,
-            Decisions decisions, StepFailures failures) { 
+            Decisions decisions,
+            StepFailures failures) {
         this.questions = questions;
         this.tasks = tasks;
         this.forms = forms;
         this.identity = identity;
-        this.decisions = decisions; this.failures = failures;
+        this.decisions = decisions;
+        this.failures = failures;
     }
 
     boolean isClaimed(String task) {
@@ -62,7 +63,9 @@ private final StepFailures failures;
 
     /** Counts the automatic retries of the step that this failure came from. */
     long automaticRetries(String rootId, Failure failure) {
-        String step = failures.scopeOf(rootId, Json.treeOf(failure)).map(DecisionScope::step).orElse("");
+        String step = failures.scopeOf(rootId, Json.treeOf(failure))
+                .map(DecisionScope::step)
+                .orElse("");
         return decisions.of(rootId).stream()
                 .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
                 .filter(decision -> decision.step().equals(step))

@@ -1,14 +1,12 @@
 package io.quiesce.steps;
 
-import io.quiesce.transcript.Question;
-import io.quiesce.transcript.Decision;
-import io.quiesce.transcript.Decisions;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.runbooks.RunOver;
 import io.quiesce.transcript.Debts;
-import io.quiesce.transcript.RecordedDecision;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Question;
 import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Set;
@@ -21,13 +19,16 @@ final class KeepDebts implements RunOver {
 
     /** Each skip of one of these steps is a debt. {@link StackSupport} reports the debts of the steps of a stack. */
     private static final Set<String> STEPS_OF_NO_STACK = Set.of(
-            Step.beanOf(RunCommand.class), Step.beanOf(ActByCommand.class), SampleCommand.BEAN, Step.beanOf(HaltApplications.class), Step.beanOf(StartApplications.class));
+            Step.beanOf(RunCommand.class),
+            Step.beanOf(ActByCommand.class),
+            SampleCommand.BEAN,
+            Step.beanOf(HaltApplications.class),
+            Step.beanOf(StartApplications.class));
 
     private final List<StackSupport> stacks;
     private final Decisions decisions;
     private final RunValues records;
     private final Debts debts;
-    
 
     KeepDebts(List<StackSupport> stacks, Decisions decisions, RunValues records, Debts debts) {
         this.stacks = stacks;
@@ -51,14 +52,16 @@ final class KeepDebts implements RunOver {
     /** Counts the skipped steps, and the waits that two people cut short. */
     static int stepsLeftOut(List<Decision> decisions) {
         return (int) decisions.stream()
-                .filter(decision -> (decision.is(Decision.SKIP) && STEPS_OF_NO_STACK.contains(decision.step())) || endsAWait(decision))
+                .filter(decision -> (decision.is(Decision.SKIP) && STEPS_OF_NO_STACK.contains(decision.step()))
+                        || endsAWait(decision))
                 .count();
     }
 
     /** A question that was answered before the first sample has no step. */
     private static boolean endsAWait(Decision decision) {
         return decision.isConfirmed(Decision.PROCEED)
-                && (decision.step().equals(SampleCommand.BEAN) || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
+                && (decision.step().equals(SampleCommand.BEAN)
+                        || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
     }
 
     /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */

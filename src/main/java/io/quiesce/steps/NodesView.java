@@ -13,12 +13,17 @@ import java.util.List;
 public record NodesView(String headline, String since, String updated, List<AwaitedNodeRow> rows) {
 
     /** The name of the variable, and of the stored list. */
-public static final String NAME = "nodes";
+    public static final String NAME = "nodes";
 
-public NodesView { rows = List.copyOf(rows); }
+    public NodesView {
+        rows = List.copyOf(rows);
+    }
 
-/** Returns the nodes that a decision to cut the power can cover: those that do not answer. */
-public List<ListedObject> silent() {
- return rows.stream().filter(row -> !row.answers()).map(row -> ListedObject.of(row.node(), row)).toList();
-}
+    /** Returns the nodes that a decision to cut the power can cover: those that do not answer. */
+    public List<ListedObject> silent() {
+        return rows.stream()
+                .filter(row -> !row.answers())
+                .map(row -> ListedObject.of(row.node(), row))
+                .toList();
+    }
 }

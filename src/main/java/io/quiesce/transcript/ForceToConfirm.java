@@ -54,7 +54,9 @@ public final class ForceToConfirm {
                 .params(runId, taskId)
                 .update();
         if (typed == 0) {
-            jdbc.sql("delete from force_to_confirm where root_id = ?").param(runId).update();
+            jdbc.sql("delete from force_to_confirm where root_id = ?")
+                    .param(runId)
+                    .update();
         }
     }
 }

@@ -77,7 +77,8 @@ public final class ReleasedDecisions {
 
     /** A confirmation showed who had asked for what. It belongs to the latest released row that fits. */
     private static Map<Integer, StoredRow> confirmationsByRequest(List<StoredRow> rows) {
-        Set<String> ofTypedRequests = rows.stream().map(StoredRow::confirmTaskId).collect(Collectors.toSet());
+        Set<String> ofTypedRequests =
+                rows.stream().map(StoredRow::confirmTaskId).collect(Collectors.toSet());
         Map<Integer, StoredRow> confirmations = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             StoredRow row = rows.get(i);
@@ -106,9 +107,14 @@ public final class ReleasedDecisions {
         String choice = stored.choice();
         DecisionScope scope = second.isEmpty() || choice.equals(Decision.SKIP)
                 ? failureScope(row.shown("failure"))
-                : forceScope(row.task(), choice, row.shown("drain"), second.get().shown("force").path("what"));
+                : forceScope(
+                        row.task(),
+                        choice,
+                        row.shown("drain"),
+                        second.get().shown("force").path("what"));
         Optional<Confirmation> confirmation = second.map(StoredRow::decision)
-                .filter(answer -> answer.choice().equals("confirm") && !answer.person().equals(stored.person()))
+                .filter(answer ->
+                        answer.choice().equals("confirm") && !answer.person().equals(stored.person()))
                 .map(answer -> new Confirmation(answer.person(), answer.taskId()));
         return new Decision(
                 stored.taskId(),
@@ -141,7 +147,8 @@ public final class ReleasedDecisions {
     public static DecisionScope forceScope(String task, String choice, JsonNode drain, JsonNode rows) {
         boolean isFlush = task.equals("Task_DecideLongFlush")
                 || (!task.equals("Task_DecideLongWait")
-                        && Set.of("volume", "volumes").contains(drain.path("unit").asText()));
+                        && Set.of("volume", "volumes")
+                                .contains(drain.path("unit").asText()));
         String wait = isFlush ? "sampleFlush" : "sampleCommand";
         String step = choice.equals(Decision.PROCEED) ? wait : BEAN_BY_FORCE.getOrDefault(choice, "");
         Set<String> objects = new TreeSet<>();
@@ -169,7 +176,8 @@ public final class ReleasedDecisions {
     private static String camelCase(String label) {
         String joined = WORD_START
                 .matcher(label)
-                .replaceAll(start -> String.valueOf(Character.toUpperCase(start.group(1).charAt(0))));
+                .replaceAll(start ->
+                        String.valueOf(Character.toUpperCase(start.group(1).charAt(0))));
         return joined.isEmpty() ? "" : Character.toLowerCase(joined.charAt(0)) + joined.substring(1);
     }
 

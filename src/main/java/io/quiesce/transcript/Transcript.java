@@ -1,6 +1,5 @@
 package io.quiesce.transcript;
 
-import io.quiesce.transcript.Answer.AnsweredTask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -9,6 +8,7 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.transcript.Answer.AnsweredTask;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;

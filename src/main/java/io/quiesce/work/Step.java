@@ -1,6 +1,7 @@
 package io.quiesce.work;
 
 import org.springframework.util.StringUtils;
+
 /**
  * The work of a service task: turns an assignment into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.

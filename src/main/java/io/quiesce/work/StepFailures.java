@@ -36,7 +36,8 @@ public final class StepFailures {
                     where later.root_id = w.root_id and later.instance_id = w.instance_id and later.step = w.step
                       and later.created_at > w.ended_at)
                 order by w.ended_at desc""";
-        for (FailedWork work : jdbc.sql(sql).param(runId).query(FailedWork.class).list()) {
+        for (FailedWork work :
+                jdbc.sql(sql).param(runId).query(FailedWork.class).list()) {
             Failure failure = KeptOutcome.read(work.outcome()).failure();
             if (failure != null && isShown(failure, shown)) {
                 return Optional.of(
@@ -49,7 +50,8 @@ public final class StepFailures {
     /** Compares field by field, because the variable of an earlier release lacks the newer fields. */
     private static boolean isShown(Failure failure, JsonNode shown) {
         JsonNode stored = Json.treeOf(failure);
-        return shown.has("objects") && shown.properties().stream()
-                .allMatch(field -> field.getValue().equals(stored.get(field.getKey())));
+        return shown.has("objects")
+                && shown.properties().stream()
+                        .allMatch(field -> field.getValue().equals(stored.get(field.getKey())));
     }
 }

@@ -17,13 +17,16 @@ class LeftOutTest {
     void tellsWorkThatWasLeftOutFromForceAndFromAcceptedProblems() {
         assertThat(Treatment.of(confirmed(atWait("proceed", "sampleFlush")))).contains(Treatment.leftOut);
         assertThat(Treatment.of(atFailure("skip", "beginFlush"))).contains(Treatment.leftOut);
-        assertThat(Treatment.of(confirmed(atWait("destroy", "sampleVirtualMachines")))).contains(Treatment.forced);
-        assertThat(Treatment.of(plain(Question.REVIEW_DIFFERENCES, "accept", ""))).contains(Treatment.accepted);
+        assertThat(Treatment.of(confirmed(atWait("destroy", "sampleVirtualMachines"))))
+                .contains(Treatment.forced);
+        assertThat(Treatment.of(plain(Question.REVIEW_DIFFERENCES, "accept", "")))
+                .contains(Treatment.accepted);
     }
 
     @Test
     void aForcefulChoiceCountsOnlyOnceItIsConfirmed() {
-        assertThat(Treatment.of(unconfirmed(atFailure("skip", "sampleCommand")))).isEmpty();
+        assertThat(Treatment.of(unconfirmed(atFailure("skip", "sampleCommand"))))
+                .isEmpty();
         assertThat(Treatment.of(confirmed(atFailure("skip", "sampleCommand")))).contains(Treatment.leftOut);
         assertThat(Treatment.of(unconfirmed(atWait("proceed", "sampleFlush")))).isEmpty();
     }

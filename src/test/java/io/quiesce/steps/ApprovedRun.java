@@ -1,13 +1,5 @@
 package io.quiesce.steps;
 
-import org.springframework.jdbc.core.simple.JdbcClient;
-import io.quiesce.transcript.Decisions;
-import java.util.Optional;
-import java.util.Set;
-import io.quiesce.transcript.DecisionScope;
-import io.quiesce.transcript.Answer.AnsweredTask;
-import io.quiesce.transcript.Answer;
-import io.quiesce.transcript.Question;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
@@ -18,7 +10,12 @@ import io.quiesce.json.Json;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.transcript.Answer;
+import io.quiesce.transcript.Answer.AnsweredTask;
+import io.quiesce.transcript.DecisionScope;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Origin;
+import io.quiesce.transcript.Question;
 import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -29,6 +26,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
  * An approved run without an engine, with the collaborators of the stack-independent steps. Its cluster has the nodes
@@ -50,7 +50,7 @@ final class ApprovedRun {
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     final Inventory inventory = inventory();
     final Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
+    final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
     final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
     final OwnControllers controllers = new OwnControllers(
@@ -63,7 +63,7 @@ final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
 
     private String lastFailed = "";
 
-ApprovedRun() {
+    ApprovedRun() {
         kept.hold(CLUSTER);
     }
 
@@ -94,7 +94,8 @@ ApprovedRun() {
         return new Assignment(ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
     }
 
-    Outcome.Failed fails(Step step) { lastFailed = Step.beanOf(step.getClass());
+    Outcome.Failed fails(Step step) {
+        lastFailed = Step.beanOf(step.getClass());
         return (Outcome.Failed) step.run(assignment(Instant.now()));
     }
 

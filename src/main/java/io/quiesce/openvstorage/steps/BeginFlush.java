@@ -1,17 +1,15 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.Optional;
-import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Decision;
 import io.quiesce.openvstorage.Volume;
 import io.quiesce.openvstorage.Volumes;
-import io.quiesce.transcript.RecordedDecision;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**

@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
@@ -8,6 +7,7 @@ import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerLook;
 import io.quiesce.openvstorage.NodeExaminer;
 import io.quiesce.openvstorage.RestartPlan;
+import io.quiesce.transcript.Decisions;
 import java.time.Clock;
 import java.util.List;
 import java.util.Set;

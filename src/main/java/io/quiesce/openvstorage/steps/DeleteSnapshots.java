@@ -21,20 +21,22 @@ final class DeleteSnapshots implements Step {
     private final FlushPhase phase;
     private final ShutdownRecords records;
     private final FlushConsents consents;
-private final Transcript transcript;
+    private final Transcript transcript;
 
     DeleteSnapshots(FlushPhase phase, ShutdownRecords records, FlushConsents consents, Transcript transcript) {
         this.phase = phase;
         this.records = records;
-        this.consents = consents; this.transcript = transcript;
+        this.consents = consents;
+        this.transcript = transcript;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         if (consents.isCutShortBeyondConsent(assignment.rootId())) {
- // the power-off would refuse as well, but from there no way leads back to the flush
- return Outcome.failed(FlushSentences.beyondConsent(name())); }
-return phase.run(assignment, name(), Volumes::end, ended -> {
+            // the power-off would refuse as well, but from there no way leads back to the flush
+            return Outcome.failed(FlushSentences.beyondConsent(name()));
+        }
+        return phase.run(assignment, name(), Volumes::end, ended -> {
             List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
             if (!left.isEmpty()) {
                 // another try may delete them

@@ -1,13 +1,13 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.Set;
-import io.quiesce.transcript.Decisions;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.steps.ConfirmedForce;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(

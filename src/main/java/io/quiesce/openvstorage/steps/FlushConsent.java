@@ -19,6 +19,7 @@ record FlushConsent(Set<String> covered, Set<String> unflushed) {
 
     /** Counts the volumes of the last sample that the consent does not cover, including any that it did not name. */
     long uncovered(Sample last) {
-        return Math.max(0, last.left() - unflushed.stream().filter(covered::contains).count());
+        return Math.max(
+                0, last.left() - unflushed.stream().filter(covered::contains).count());
     }
 }

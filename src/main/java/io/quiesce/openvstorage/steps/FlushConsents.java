@@ -42,8 +42,8 @@ final class FlushConsents {
         // an earlier release stored no list beside its samples
         Stream<String> unflushed = lists.latest(runId, SampleFlush.DRAIN)
                 .map(list -> list.objects().stream().map(ListedObject::key))
-                .orElseGet(() -> drains.read(samples.get(samples.size() - 1)).stream()
-                        .map(row -> row.what()));
+                .orElseGet(() ->
+                        drains.read(samples.get(samples.size() - 1)).stream().map(row -> row.what()));
         return new FlushConsent(covered, unflushed.collect(Collectors.toSet()));
     }
 

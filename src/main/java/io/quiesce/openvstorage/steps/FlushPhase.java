@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.work.Step;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -13,6 +12,7 @@ import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,9 +25,10 @@ import org.springframework.stereotype.Component;
 final class FlushPhase {
 
     /** The beans of the steps of a flush. */
-static final Set<String> STEPS = Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
+    static final Set<String> STEPS =
+            Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
 
-private final ApprovedPlan plans;
+    private final ApprovedPlan plans;
     private final ShutdownRecords records;
     private final FanOut fanOut;
 
@@ -82,6 +83,4 @@ private final ApprovedPlan plans;
         Optional<Failure> silence = answers.silence(step);
         return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(answers);
     }
-
-    
 }

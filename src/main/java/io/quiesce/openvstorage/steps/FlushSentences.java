@@ -97,7 +97,9 @@ final class FlushSentences {
     }
 
     static Failure beyondConsent(String step) {
-        return Failure.of(step, "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
+        return Failure.of(
+                        step,
+                        "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
                 .skippedBy("No volume is left out: the flush goes on.");
     }
 }

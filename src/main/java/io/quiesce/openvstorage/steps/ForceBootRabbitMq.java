@@ -1,7 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.Set;
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.BrokerStart;
@@ -13,6 +11,7 @@ import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ConfirmedForce;
 import io.quiesce.steps.Failures;
 import io.quiesce.steps.RecordPerRun;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -23,6 +22,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -65,7 +65,7 @@ final class ForceBootRabbitMq implements Step {
         Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force_boot");
         String rootId = assignment.rootId();
         RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
-        
+
         Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.look(plan, rootId, assignment.runner()));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
             String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";

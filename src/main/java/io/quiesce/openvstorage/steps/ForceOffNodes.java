@@ -1,11 +1,11 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.ConfirmedForce;
 import io.quiesce.steps.Failures;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -59,7 +59,7 @@ final class ForceOffNodes implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force-off");
-        
+
         RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
         List<Target> chosen = RestartSelection.of(plan, assignment).stream()
                 .filter(target -> confirmed.contains(target.node()))

@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -9,6 +8,7 @@ import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Failures;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import java.util.List;

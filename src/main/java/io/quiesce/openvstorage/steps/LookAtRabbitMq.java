@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.ListedObject;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.Broker;
 import io.quiesce.openvstorage.BrokerStart;
@@ -9,6 +8,7 @@ import io.quiesce.openvstorage.Repair;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.RecordPerRun;
+import io.quiesce.transcript.ListedObject;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -80,8 +80,13 @@ final class LookAtRabbitMq implements Step {
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
         rabbitRecords.change(rootId, before -> before.afterLook(due, forced));
-RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
-transcript.recordList(assignment.workId(), "rabbit", view.what().stream().map(row -> ListedObject.of(row.node(), row)).toList());
+        RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
+        transcript.recordList(
+                assignment.workId(),
+                "rabbit",
+                view.what().stream()
+                        .map(row -> ListedObject.of(row.node(), row))
+                        .toList());
         return Outcome.done(
                 Map.of(
                         "rabbitRuns", next instanceof BrokerAction.AllRun,

@@ -91,6 +91,4 @@ public final class OpenVStorageSupport implements StackSupport {
     public List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
         return owed.getObject().machinesOff(assignment, nodes);
     }
-
-    
 }

@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
@@ -11,6 +10,7 @@ import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.RecordPerRun;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;

@@ -65,7 +65,7 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     private Optional<Failure> unfinishedFlush(BeforePowerOff seen) {
         List<String> promised = promisedVolumes();
-        if (!seen.askedOff().isEmpty() || promised.isEmpty() ) {
+        if (!seen.askedOff().isEmpty() || promised.isEmpty()) {
             return Optional.empty();
         }
         if (seen.flush().isEmpty()) {
@@ -103,13 +103,16 @@ record PowerOffDebts(ShutdownPlan plan, ShutdownRecord record, Set<String> leftO
 
     /** Open vStorage keeps making snapshots. A volume may fail to start if its last snapshot is only half uploaded. */
     private Optional<Failure> arrivingSnapshots(BeforePowerOff seen) {
-        if (seen.volumes().isEmpty() ) {
+        if (seen.volumes().isEmpty()) {
             return Optional.empty();
         }
         List<String> busy = seen.volumes().get().volumes().stream()
                 .filter(volume -> volume.state() == VolumeState.PENDING && !leftOut.contains(volume.vpool()))
                 .map(Volume::key)
-                .filter(volume -> !leftOut.contains(volume) && !seen.consent().covered().contains(volume)).toList(); return busy.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsArriving(busy));
+                .filter(volume ->
+                        !leftOut.contains(volume) && !seen.consent().covered().contains(volume))
+                .toList();
+        return busy.isEmpty() ? Optional.empty() : Optional.of(PowerOffSentences.snapshotsArriving(busy));
     }
 
     /** A person may have started a virtual machine during the flush, or while other nodes were powering off. */

@@ -1,11 +1,11 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.openvstorage.OpenVStorage;
 import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.steps.AnyPlan;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import java.util.Collection;

@@ -9,7 +9,6 @@ import io.quiesce.openvstorage.ShutdownPlan;
 import io.quiesce.openvstorage.VolumeReport;
 import io.quiesce.openvstorage.VolumeSample;
 import io.quiesce.openvstorage.Volumes;
-
 import io.quiesce.steps.Sighting;
 import io.quiesce.steps.StillThere;
 import io.quiesce.transcript.Sample;
@@ -57,7 +56,7 @@ final class PowerOffLook {
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
         RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
         List<Target> earlier = debts.nodesBefore(going);
-        
+
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : stillThere.ask(earlier, assignment.runner());
         Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty();
         return new BeforePowerOff(flush, consents.of(rootId, flush), off, volumes, machines, sightings, quorumLost);

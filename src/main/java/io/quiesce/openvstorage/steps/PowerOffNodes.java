@@ -93,8 +93,8 @@ final class PowerOffNodes implements Step {
         if (owed.isPresent()) {
             // if a person skips this failure, the run goes on without these nodes
             Failure failure = owed.get().failure();
-going.addAll(failure.objects());
-return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
+            going.addAll(failure.objects());
+            return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
         }
         return powerOff(assignment, machineIds);
     }
@@ -102,7 +102,7 @@ return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
     private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
         controllers.beforeChange(assignment.rootId(), machineIds.keySet(), assignment.runner());
         Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
-        
+
         return refused.map(Outcome::disturbed).orElseGet(Outcome::done);
     }
 }

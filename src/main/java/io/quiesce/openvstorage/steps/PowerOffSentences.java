@@ -35,14 +35,12 @@ final class PowerOffSentences {
 
     static Failure snapshotsLeft(List<String> volumes) {
         return debt("Snapshots of this run are still there: %s. No node goes off before they are gone."
-                        .formatted(String.join(", ", volumes)))
-                ;
+                .formatted(String.join(", ", volumes)));
     }
 
     static Failure snapshotsArriving(List<String> volumes) {
         return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
-                        .formatted(Naming.firstFew(volumes, MOST_NAMED)))
-                ;
+                .formatted(Naming.firstFew(volumes, MOST_NAMED)));
     }
 
     static Failure quorumLost(ShutdownPlan plan, String why) {

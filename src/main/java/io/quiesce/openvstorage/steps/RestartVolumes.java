@@ -1,7 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import io.quiesce.transcript.Question;
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -20,6 +18,8 @@ import io.quiesce.openvstorage.VolumeState;
 import io.quiesce.openvstorage.Volumes;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Question;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -57,7 +57,7 @@ final class RestartVolumes implements Step {
     private static final int NAMED = 5;
 
     private final Decisions decisions;
-private final Transcript transcript;
+    private final Transcript transcript;
     private final Leases leases;
     private final Inventory inventory;
     private final ApprovedPlan plans;
@@ -65,8 +65,15 @@ private final Transcript transcript;
     private final Clock clock;
 
     RestartVolumes(
-            Decisions decisions, Transcript transcript, Leases leases, Inventory inventory, ApprovedPlan plans, FanOut fanOut, Clock clock) {
-        this.decisions = decisions; this.transcript = transcript;
+            Decisions decisions,
+            Transcript transcript,
+            Leases leases,
+            Inventory inventory,
+            ApprovedPlan plans,
+            FanOut fanOut,
+            Clock clock) {
+        this.decisions = decisions;
+        this.transcript = transcript;
         this.leases = leases;
         this.inventory = inventory;
         this.plans = plans;
@@ -109,7 +116,13 @@ private final Transcript transcript;
     }
 
     private void mustBeChosen(Assignment assignment) {
-        boolean chosen = decisions.latest(assignment.rootId(), decision -> decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES).filter(decision -> decision.is(CHOICE)).isPresent();
+        boolean chosen = decisions
+                .latest(
+                        assignment.rootId(),
+                        decision ->
+                                decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
+                .filter(decision -> decision.is(CHOICE))
+                .isPresent();
         if (!chosen) {
             throw new StepRefused(Failure.of(assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
                     .skippedBy("The volumes stay as they are."));

@@ -60,7 +60,7 @@ record RunningGuests(Map<Target, List<VirtualMachine>> running, Map<Target, Read
     }
 
     /** Returns the machines that a decision covers, see {@link DrainRow#key}. */
-RunningGuests only(Set<String> keys) {
+    RunningGuests only(Set<String> keys) {
         Map<Target, List<VirtualMachine>> named = new TreeMap<>(running);
         named.replaceAll((target, onNode) -> onNode.stream()
                 .filter(machine -> keys.contains(row(target, machine).key()))
@@ -101,8 +101,7 @@ RunningGuests only(Set<String> keys) {
     /** Returns the drain rows. For an unreadable node, lists the machines that ran there when the plan was made. */
     List<DrainRow> rows(ShutdownPlan plan) {
         List<DrainRow> rows = new ArrayList<>();
-        running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(
-                row(target, machine))));
+        running.forEach((target, onNode) -> onNode.forEach(machine -> rows.add(row(target, machine))));
         plan.machines().stream()
                 .filter(machine -> failed.containsKey(new Target(plan.cluster(), machine.node())))
                 .forEach(machine -> rows.add(new DrainRow(machine.name(), machine.node(), "not known")));
@@ -110,9 +109,10 @@ RunningGuests only(Set<String> keys) {
     }
 
     private static DrainRow row(Target target, VirtualMachine machine) {
- return new DrainRow(machine.name(), target.node(), machine.state().word()); }
+        return new DrainRow(machine.name(), target.node(), machine.state().word());
+    }
 
-/** Returns the failure about the nodes that could not be read. */
+    /** Returns the failure about the nodes that could not be read. */
     Failure failure(String step, String whatSkipMeans) {
         return Failures.onNodes(step, notRead(), whatSkipMeans).withSilent(silentNodes());
     }

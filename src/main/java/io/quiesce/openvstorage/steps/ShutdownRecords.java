@@ -1,13 +1,12 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.stream.Stream;
-import io.quiesce.work.Step;
-import io.quiesce.transcript.Decisions;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.MachineToStop;
 import io.quiesce.steps.RecordPerRun;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.RunMemos;
+import io.quiesce.work.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Stores each run's {@link ShutdownRecord}, and works out which stops the next restart undoes. */
@@ -29,10 +29,13 @@ final class ShutdownRecords {
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
     /** What people skip at these steps is left out of the flush and of the power-off. */
-private static final Set<String> LEAVING_OUT = Stream.concat(FlushPhase.STEPS.stream(), Stream.of(Step.beanOf(PowerOffNodes.class), Step.beanOf(WaitUntilDown.class))).collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> LEAVING_OUT = Stream.concat(
+                    FlushPhase.STEPS.stream(),
+                    Stream.of(Step.beanOf(PowerOffNodes.class), Step.beanOf(WaitUntilDown.class)))
+            .collect(Collectors.toUnmodifiableSet());
 
-private final RunMemos memos;
-private final Decisions decisions;
+    private final RunMemos memos;
+    private final Decisions decisions;
     private final RecordPerRun<ShutdownRecord> records;
 
     /** The record of a run, and when it was begun. */
@@ -48,15 +51,18 @@ private final Decisions decisions;
     }
 
     ShutdownRecords(RunMemos memos, Decisions decisions, Leases leases) {
-        this.memos = memos; this.decisions = decisions;
+        this.memos = memos;
+        this.decisions = decisions;
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
     ShutdownRecord of(String rootId) {
-        return withSkips(rootId, records.of(rootId)); }
+        return withSkips(rootId, records.of(rootId));
+    }
 
-private ShutdownRecord withSkips(String rootId, ShutdownRecord stored) {
- return stored.withLeftOut(List.copyOf(decisions.skipped(rootId, LEAVING_OUT))); }
+    private ShutdownRecord withSkips(String rootId, ShutdownRecord stored) {
+        return stored.withLeftOut(List.copyOf(decisions.skipped(rootId, LEAVING_OUT)));
+    }
 
     void change(String rootId, UnaryOperator<ShutdownRecord> change) {
         records.change(rootId, change);
@@ -91,7 +97,8 @@ private ShutdownRecord withSkips(String rootId, ShutdownRecord stored) {
 
     private List<DatedShutdownRecord> latest(String cluster) {
         return memos.latest(MemoKind.SHUTDOWN, cluster, MOST_READ).stream()
-                .map(row -> new DatedShutdownRecord(row.rootId(), row.madeAt(), withSkips(row.rootId(), records.read(row.body()))))
+                .map(row -> new DatedShutdownRecord(
+                        row.rootId(), row.madeAt(), withSkips(row.rootId(), records.read(row.body()))))
                 .toList();
     }
 

@@ -118,12 +118,17 @@ final class LeaveCluster implements Step {
      * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
      * is unnecessary, because the first answer is final.
      */
-    private static boolean mayAskAgain(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+    private static boolean mayAskAgain(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
         if (record.leave() == LeaveProgress.ACCEPTED) {
             return plan.actor() == Actor.NONE;
         }
         AgreedUse agreed = round.agreedUse();
-return openness instanceof Reading.Read<Openness> read && (read.value().allClosed() || (agreed.isForced() && agreed.uncovered(HeldVolumes.all(plan.node(), read.value())).isEmpty()));
+        return openness instanceof Reading.Read<Openness> read
+                && (read.value().allClosed()
+                        || (agreed.isForced()
+                                && agreed.uncovered(HeldVolumes.all(plan.node(), read.value()))
+                                        .isEmpty()));
     }
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */

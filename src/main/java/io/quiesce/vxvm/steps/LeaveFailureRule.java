@@ -1,10 +1,9 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.transcript.DecisionScope;
 import io.quiesce.runbooks.DecisionRefused;
 import io.quiesce.runbooks.DecisionRule;
+import io.quiesce.transcript.DecisionScope;
 import io.quiesce.work.Step;
-import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
@@ -14,8 +13,6 @@ import org.springframework.stereotype.Component;
  */
 @Component
 final class LeaveFailureRule implements DecisionRule {
-
-    
 
     private final LeaveRecords records;
 
@@ -36,7 +33,7 @@ final class LeaveFailureRule implements DecisionRule {
     @Override
     public void check(String rootId, String choice, DecisionScope scope) {
         LeaveRecord record = records.of(rootId);
-        
+
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
             throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."

@@ -16,14 +16,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveLook {
 
-    
     private final ClusterMembers members;
-    
 
-    LeaveLook( ClusterMembers members) {
-        
+    LeaveLook(ClusterMembers members) {
+
         this.members = members;
-        
     }
 
     /** @param own the membership that the caller has just read from the node */
@@ -43,6 +40,6 @@ final class LeaveLook {
                 plan.actor() == Actor.VCS ? Optional.of(round.readServiceGroups()) : Optional.empty(),
                 openness,
                 agreed.isForced(),
-                agreed.uncovered( holders));
+                agreed.uncovered(holders));
     }
 }

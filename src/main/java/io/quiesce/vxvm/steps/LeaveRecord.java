@@ -24,9 +24,7 @@ record LeaveRecord(
         List<String> applications,
         List<ClusterMount> mounts,
         List<String> primaries,
-        
         LeaveProgress leave,
-        
         Map<String, Map<String, Long>> recovered) {
 
     static final LeaveRecord EMPTY =
@@ -45,40 +43,30 @@ record LeaveRecord(
     }
 
     LeaveRecord withGroup(GroupMove group) {
-        return new LeaveRecord(
-                node, added(groups, group), applications, mounts, primaries, leave, recovered);
+        return new LeaveRecord(node, added(groups, group), applications, mounts, primaries, leave, recovered);
     }
 
     LeaveRecord withApplication(String name) {
-        return new LeaveRecord(
-                node, groups, added(applications, name), mounts, primaries, leave, recovered);
+        return new LeaveRecord(node, groups, added(applications, name), mounts, primaries, leave, recovered);
     }
 
     LeaveRecord withMount(ClusterMount mount) {
         return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
                 ? this
-                : new LeaveRecord(
-                        node, groups, applications, added(mounts, mount), primaries, leave, recovered);
+                : new LeaveRecord(node, groups, applications, added(mounts, mount), primaries, leave, recovered);
     }
 
     LeaveRecord withPrimary(String point) {
-        return new LeaveRecord(
-                node, groups, applications, mounts, added(primaries, point), leave, recovered);
+        return new LeaveRecord(node, groups, applications, mounts, added(primaries, point), leave, recovered);
     }
-
-    
 
     LeaveRecord withLeave(LeaveProgress now) {
         return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered);
     }
 
-    
-
     LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
         return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks);
     }
-
-    
 
     /** Whether this run may have made the node leave. */
     boolean isPastReturn() {

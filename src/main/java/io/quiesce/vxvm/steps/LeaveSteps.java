@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.transcript.Decisions;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -9,6 +8,7 @@ import io.quiesce.hosts.ActReceipt;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Pauses;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.work.Assignment;
@@ -82,7 +82,9 @@ final class LeaveSteps {
     }
 
     /** Returns the holders that two people agreed to cut off in this run. */
-AgreedUse agreedUse(String rootId) { return AgreedUse.of(decisions.of(rootId)); }
+    AgreedUse agreedUse(String rootId) {
+        return AgreedUse.of(decisions.of(rootId));
+    }
 
     static String sentence(String why) {
         return why.endsWith(".") ? why : why + ".";

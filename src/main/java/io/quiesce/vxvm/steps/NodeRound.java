@@ -98,10 +98,12 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
         return Outcome.disturbed(failure(text));
     }
 
-    AgreedUse agreedUse() { return steps.agreedUse(rootId()); }
+    AgreedUse agreedUse() {
+        return steps.agreedUse(rootId());
+    }
 
-private Failure failure(String text) {
-        
+    private Failure failure(String text) {
+
         Failure failure = Failure.of(step, text).onNodes(List.of(node.node()));
         return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
     }

@@ -26,17 +26,16 @@ final class ProveVolumesClosed implements Step {
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
     private final ApprovedPlan plans;
-    
+
     private final LeaveSteps steps;
-    
+
     private final Transcript transcript;
 
-    ProveVolumesClosed(
-            ApprovedPlan plans,  LeaveSteps steps, Transcript transcript) {
+    ProveVolumesClosed(ApprovedPlan plans, LeaveSteps steps, Transcript transcript) {
         this.plans = plans;
-        
+
         this.steps = steps;
-        
+
         this.transcript = transcript;
     }
 
@@ -58,9 +57,11 @@ final class ProveVolumesClosed implements Step {
 
     private Outcome requireConsent(NodeRound round, String node, List<DrainRow> open) {
         AgreedUse agreed = round.agreedUse();
-        List<DrainRow> unagreed = agreed.uncovered( open);
+        List<DrainRow> unagreed = agreed.uncovered(open);
         if (agreed.isForced() && unagreed.isEmpty()) {
-            transcript.note(round.rootId(), VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
+            transcript.note(
+                    round.rootId(),
+                    VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
             return Outcome.done();
         }
         return round.againWithin(

@@ -55,7 +55,7 @@ final class SampleRecovery implements Step {
 
     /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
     private Outcome clusterIsGone(Assignment assignment, String cluster) {
-        
+
         return Outcome.failed(Failure.of(
                 name(), "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
     }

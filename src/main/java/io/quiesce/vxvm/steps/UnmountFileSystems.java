@@ -44,15 +44,12 @@ final class UnmountFileSystems implements Step {
     private final LeaveRecords records;
     private final ClusterMembers members;
     private final LeaveSteps steps;
-    
 
-    UnmountFileSystems(
-            ApprovedPlan plans, LeaveRecords records, ClusterMembers members, LeaveSteps steps) {
+    UnmountFileSystems(ApprovedPlan plans, LeaveRecords records, ClusterMembers members, LeaveSteps steps) {
         this.plans = plans;
         this.records = records;
         this.members = members;
         this.steps = steps;
-        
     }
 
     @Override
@@ -70,7 +67,7 @@ final class UnmountFileSystems implements Step {
             return round.unanswered(silent);
         }
         Openness open = openness.orElseThrow();
-        List<DrainRow> notAgreed = round.agreedUse().uncovered( HeldVolumes.users(plan.node(), open));
+        List<DrainRow> notAgreed = round.agreedUse().uncovered(HeldVolumes.users(plan.node(), open));
         Set<String> alone = mountedOnlyHere(assignment, plan, open);
         return act(round, plan, Unmounting.next(plan, alone, open, notAgreed, groups.flatMap(Reading::asOptional)));
     }

@@ -84,8 +84,6 @@ public final class VxvmSupport implements StackSupport {
                 : Optional.empty();
     }
 
-    
-
     /** The run owes nothing once the node was asked to leave. Restoring the node is then the job of the rejoin. */
     @Override
     public List<Debt> owed(String rootId) {

@@ -1,20 +1,18 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.Optional;
-import io.quiesce.transcript.SampleDecisions;
-import io.quiesce.transcript.Decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.RecordedDecision;
-import java.time.Instant;
-import java.util.List;
+import io.quiesce.transcript.Decision;
+import io.quiesce.transcript.SampleDecisions;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BeginFlushTest {
 
     private static final ShutdownRecord BEGUN = ShutdownRecord.EMPTY.withFlushed(true);
 
-    private static Optional<Decision> last(String choice) { return Optional.of(SampleDecisions.atFailure(choice, "beginFlush"));
+    private static Optional<Decision> last(String choice) {
+        return Optional.of(SampleDecisions.atFailure(choice, "beginFlush"));
     }
 
     @Test

@@ -60,14 +60,20 @@ class PowerOffDebtsTest {
 
     private static final FlushConsent ONLY_A = new FlushConsent(Set.of("vp1/a"), Set.of("vp1/a"));
 
-private static PowerOffDebts debts(String... leftOut) {
+    private static PowerOffDebts debts(String... leftOut) {
         return new PowerOffDebts(PLAN, ShutdownRecord.EMPTY, Set.of(leftOut));
     }
 
     /** The samples of the flush found so many volumes left. No machine runs. */
     private static BeforePowerOff flushed(boolean forced, long... left) {
         return new BeforePowerOff(
-                samples(left), forced ? ONLY_A : FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty());
+                samples(left),
+                forced ? ONLY_A : FlushConsent.NONE,
+                Set.of(),
+                Optional.of(NO_SNAPSHOTS),
+                NO_GUESTS,
+                Map.of(),
+                Optional.empty());
     }
 
     private static List<Sample> samples(long... left) {
@@ -106,16 +112,35 @@ private static PowerOffDebts debts(String... leftOut) {
         FlushConsent ofAnother = new FlushConsent(Set.of("vp1/a"), Set.of("vp2/c"));
 
         assertThat(owed(debts(), flushed(true, 3, 2))).isPresent();
-        assertThat(owed(debts(), new BeforePowerOff(samples(3, 1), ofAnother, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), Optional.empty()))).isPresent();
+        assertThat(owed(
+                        debts(),
+                        new BeforePowerOff(
+                                samples(3, 1),
+                                ofAnother,
+                                Set.of(),
+                                Optional.of(NO_SNAPSHOTS),
+                                NO_GUESTS,
+                                Map.of(),
+                                Optional.empty())))
+                .isPresent();
     }
 
     @Test
     void givingUpOneVolumeDoesNotCoverTheArrivingSnapshotOfAnother() {
         FlushConsent ofAnother = new FlushConsent(Set.of("vp2/c"), Set.of("vp2/c"));
-        BeforePowerOff seen = new BeforePowerOff(samples(1), ofAnother, Set.of(), withVolume(VolumeState.PENDING, false).volumes(), NO_GUESTS, Map.of(), Optional.empty());
+        BeforePowerOff seen = new BeforePowerOff(
+                samples(1),
+                ofAnother,
+                Set.of(),
+                withVolume(VolumeState.PENDING, false).volumes(),
+                NO_GUESTS,
+                Map.of(),
+                Optional.empty());
 
         assertThat(debts().isOnItsWay(seen)).isTrue();
-        assertThat(debts().first(seen).orElseThrow().objects()).as("what one person's skip would exempt").isEmpty();
+        assertThat(debts().first(seen).orElseThrow().objects())
+                .as("what one person's skip would exempt")
+                .isEmpty();
     }
 
     @Test
@@ -132,7 +157,13 @@ private static PowerOffDebts debts(String... leftOut) {
                 "vp1", "a", Optional.empty(), state, "", noSize, noSize, List.of(snapshots), Optional.empty());
         VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
-                samples(0), forced ? ONLY_A : FlushConsent.NONE, Set.of(), Optional.of(left), NO_GUESTS, Map.of(), Optional.empty());
+                samples(0),
+                forced ? ONLY_A : FlushConsent.NONE,
+                Set.of(),
+                Optional.of(left),
+                NO_GUESTS,
+                Map.of(),
+                Optional.empty());
     }
 
     @Test
@@ -151,7 +182,13 @@ private static PowerOffDebts debts(String... leftOut) {
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
         assertThat(debts().first(new BeforePowerOff(
-                        samples(0), FlushConsent.NONE, Set.of(), Optional.of(silent), NO_GUESTS, Map.of(), Optional.empty())))
+                        samples(0),
+                        FlushConsent.NONE,
+                        Set.of(),
+                        Optional.of(silent),
+                        NO_GUESTS,
+                        Map.of(),
+                        Optional.empty())))
                 .hasValueSatisfying(
                         failure -> assertThat(failure.whatSkipMeans()).isEqualTo("The nodes stay on."));
     }
@@ -167,7 +204,13 @@ private static PowerOffDebts debts(String... leftOut) {
 
     private static BeforePowerOff later(VolumeSample volumes) {
         return new BeforePowerOff(
-                samples(3), FlushConsent.NONE, Set.of("e1"), Optional.of(volumes), NO_GUESTS, Map.of(), Optional.empty());
+                samples(3),
+                FlushConsent.NONE,
+                Set.of("e1"),
+                Optional.of(volumes),
+                NO_GUESTS,
+                Map.of(),
+                Optional.empty());
     }
 
     /** The framework goes on making snapshots until its masters are off. */
@@ -254,7 +297,13 @@ private static PowerOffDebts debts(String... leftOut) {
 
         assertThat(new PowerOffDebts(ofM1, ShutdownRecord.EMPTY, Set.of())
                         .first(new BeforePowerOff(
-                                List.of(), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of(), lost)))
+                                List.of(),
+                                FlushConsent.NONE,
+                                Set.of(),
+                                Optional.of(NO_SNAPSHOTS),
+                                NO_GUESTS,
+                                Map.of(),
+                                lost)))
                 .hasValueSatisfying(failure -> {
                     assertThat(failure.text()).isEqualTo("m1: 1 of 3 masters would be left.");
                     assertThat(failure.whatSkipMeans()).isEqualTo("The server stays on.");

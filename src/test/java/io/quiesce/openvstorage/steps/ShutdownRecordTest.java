@@ -35,8 +35,6 @@ class ShutdownRecordTest {
         assertThat(record.machines()).hasSize(1);
     }
 
-    
-
     @Test
     void keepsTheOrderInWhichNodesWentDownAndEachOnce() {
         ShutdownRecord record = ShutdownRecord.EMPTY

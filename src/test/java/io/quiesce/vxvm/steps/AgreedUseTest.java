@@ -23,7 +23,10 @@ class AgreedUseTest {
     }
 
     private static Decision force(List<DrainRow> holders) {
-        return atWait("offline-anyway", "sampleOpenVolumes", holders.stream().map(DrainRow::key).toArray(String[]::new));
+        return atWait(
+                "offline-anyway",
+                "sampleOpenVolumes",
+                holders.stream().map(DrainRow::key).toArray(String[]::new));
     }
 
     @Test
@@ -33,12 +36,15 @@ class AgreedUseTest {
         DrainRow otherProgram = holder("pid 7 (tar)", "dg/data");
 
         assertThat(agreed.confirmedBy()).contains("arno");
-        assertThat(agreed.uncovered(List.of(ORACLE, otherVolume, otherProgram))).containsExactly(otherVolume, otherProgram);
+        assertThat(agreed.uncovered(List.of(ORACLE, otherVolume, otherProgram)))
+                .containsExactly(otherVolume, otherProgram);
     }
 
     @Test
     void aNewHolderDoesNotTakeThePlaceOfOneThatHasGoneFromALongList() {
-        List<DrainRow> many = IntStream.range(0, 150).mapToObj(pid -> holder("pid " + pid, "dg/data")).toList();
+        List<DrainRow> many = IntStream.range(0, 150)
+                .mapToObj(pid -> holder("pid " + pid, "dg/data"))
+                .toList();
 
         AgreedUse agreed = AgreedUse.of(List.of(confirmed(force(many))));
 
@@ -47,8 +53,8 @@ class AgreedUseTest {
 
     @Test
     void noOtherConfirmationForcesTheLeave() {
-        AgreedUse agreed = AgreedUse.of(List.of(
-                confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))));
+        AgreedUse agreed = AgreedUse.of(
+                List.of(confirmed(plain(Question.APPROVE_PLAN, "approve", "")), unconfirmed(force(List.of(ORACLE)))));
 
         assertThat(agreed.isForced()).isFalse();
         assertThat(agreed.uncovered(List.of(ORACLE))).containsExactly(ORACLE);
@@ -58,7 +64,11 @@ class AgreedUseTest {
     void onlyARetryOfTheClosingEndsTheConsent() {
         Decision forced = confirmed(force(List.of(ORACLE)));
 
-        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "unmountFileSystems"))).isForced()).isFalse();
-        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "leaveCluster"))).isForced()).isTrue();
+        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "unmountFileSystems")))
+                        .isForced())
+                .isFalse();
+        assertThat(AgreedUse.of(List.of(forced, atFailure("retry", "leaveCluster")))
+                        .isForced())
+                .isTrue();
     }
 }

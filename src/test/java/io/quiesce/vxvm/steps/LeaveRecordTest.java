@@ -81,8 +81,6 @@ class LeaveRecordTest {
         assertThat(record.isPastReturn()).isFalse();
     }
 
-    
-
     @Test
     void losesNothingWhenOneThingChanges() {
         LeaveRecord whole = whole();
@@ -107,9 +105,7 @@ class LeaveRecordTest {
                 .withApplication("collector")
                 .withMount(new ClusterMount("datadg/datavol", "/data", "nightly", true, "backup", "vx-3", ""))
                 .withPrimary("/oradata")
-                
-                .withLeave(LeaveProgress.ACCEPTED)
-                ;
+                .withLeave(LeaveProgress.ACCEPTED);
     }
 
     /** Without the run that brought the node back, an older one would say that the node is still out. */

@@ -30,7 +30,6 @@ class ListWhatWasTakenTest {
 
     @Test
     void isEmptyWhereNothingWasTaken() {
-        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3")))
-                .isEmpty();
+        assertThat(ListWhatWasTaken.rows(LeaveRecord.EMPTY.withNode("vx-3"))).isEmpty();
     }
 }

@@ -1,10 +1,13 @@
 package io.quiesce.vxvm.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
+import io.quiesce.runbooks.DecisionRefused;
+import io.quiesce.transcript.DecisionScope;
 import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
@@ -12,6 +15,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class SampleRecoveryTest {
@@ -20,7 +24,7 @@ class SampleRecoveryTest {
 
     private final ControllersInMemory database = new ControllersInMemory();
     private final LeaveRecords records = new LeaveRecords(RunMemosInMemory.at(Clock.systemUTC()), database.leases());
-    private final LeaveSteps steps = new LeaveSteps(records, null, null, null, null);
+    private final LeaveSteps steps = new LeaveSteps(null, null, null, null, null);
 
     /** The application has restarted with another inventory while the run was watching a recovery. */
     @Test
@@ -33,6 +37,9 @@ class SampleRecoveryTest {
                 step.run(new Assignment(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null));
 
         assertThat(outcome).isInstanceOf(Outcome.Failed.class);
-        assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records).answered(RUN, "abandon", "olga"));
+        assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records)
+                .check(RUN, "abandon", new DecisionScope("sampleRecovery", Set.of())));
+        assertThatExceptionOfType(DecisionRefused.class).isThrownBy(() -> new LeaveFailureRule(records)
+                .check(RUN, "abandon", new DecisionScope("verifyLeave", Set.of())));
     }
 }
