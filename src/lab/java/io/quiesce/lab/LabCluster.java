@@ -22,7 +22,9 @@ final class LabCluster {
         this.directory = directory;
         this.definition = definition;
         this.name = String.valueOf(directory.getFileName());
-        if (!Files.exists(directory.resolve("cluster.json"))) {
+        if (Files.exists(directory.resolve("cluster.json"))) {
+            lab.programs().refresh(directory, lab.options().pace());
+        } else {
             seed();
         }
         for (String node : nodeNames()) {

@@ -145,9 +145,17 @@ final class LabPrograms {
         run(pace, file("seed.py").toString(), clusterDirectory.toString(), definition.toString());
     }
 
-    /** Brings a cluster's files up to the current time. Does nothing if the stand-ins have no {@code settle.py}. */
+    /** Writes the programs of a cluster's nodes again if the lab has moved, or Python or the stand-ins have changed. */
+    void refresh(Path clusterDirectory, double pace) {
+        runIfPresent(file("refresh.py"), clusterDirectory, pace);
+    }
+
+    /** Brings a cluster's files up to the current time. */
     void settle(Path clusterDirectory, double pace) {
-        Path program = file("settle.py");
+        runIfPresent(file("settle.py"), clusterDirectory, pace);
+    }
+
+    private void runIfPresent(Path program, Path clusterDirectory, double pace) {
         if (Files.exists(program)) {
             run(pace, program.toString(), clusterDirectory.toString());
         }
