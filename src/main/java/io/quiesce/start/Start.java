@@ -22,6 +22,7 @@ public final class Start {
      * @param application the class whose package is the root of Spring's component scan
      */
     public static void run(Class<?> application, String... args) {
+        WorkingFolder.fault().ifPresent(Start::refuse);
         if (args.length > 0 && args[0].equals("lab")) {
             lab(Arrays.copyOfRange(args, 1, args.length));
             return;
@@ -31,7 +32,11 @@ public final class Start {
         spring.setDefaultProperties(
                 Map.of("quiesce.zone", ZoneId.systemDefault().getId()));
         spring.addInitializers(
-                new PrivateFiles(), new LabWithoutInventory(), new DatabaseAddress(), new RepeatedTrouble());
+                new OutOfMemoryExit(),
+                new PrivateFiles(),
+                new LabWithoutInventory(),
+                new DatabaseAddress(),
+                new RepeatedTrouble());
         spring.run(Stream.of(args).map(Start::spelledOut).toArray(String[]::new));
     }
 
@@ -44,8 +49,12 @@ public final class Start {
         try {
             LabMain.run(args);
         } catch (LabFailure | IllegalArgumentException e) {
-            System.err.println(e.getMessage());
-            System.exit(1);
+            refuse(String.valueOf(e.getMessage()));
         }
+    }
+
+    private static void refuse(String why) {
+        System.err.println(why);
+        System.exit(1);
     }
 }
