@@ -6,6 +6,7 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.Group;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.InternalAuthenticationServiceException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -37,8 +38,12 @@ final class EngineLogin implements AuthenticationProvider {
     @Override
     public Authentication authenticate(Authentication attempt) {
         String user = attempt.getName();
-        if (!(attempt.getCredentials() instanceof String password) || !accepts(user, password)) {
-            throw new BadCredentialsException("unknown login or wrong password");
+        try {
+            if (!(attempt.getCredentials() instanceof String password) || !accepts(user, password)) {
+                throw new BadCredentialsException("unknown login or wrong password");
+            }
+        } catch (TooManyLogins busy) {
+            throw new InternalAuthenticationServiceException(TooManyLogins.SENTENCE, busy);
         }
         return authenticated(user);
     }

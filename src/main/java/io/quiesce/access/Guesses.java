@@ -3,7 +3,7 @@ package io.quiesce.access;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -14,7 +14,8 @@ import java.util.function.LongSupplier;
  * <p>After a wrong password, the next attempt with the same login waits before its password is checked. The login is
  * never disabled, because then a stranger could shut anybody out with a few wrong passwords.
  *
- * <p>Each waiting attempt holds a web server thread. Their number is therefore limited, in total and per address.
+ * <p>Each waiting attempt holds one of the web server's 200 threads. Their number is therefore limited, in total and
+ * per address. Half of the places are kept for addresses that have none, so a few guessers cannot take them all.
  */
 final class Guesses {
 
@@ -22,15 +23,18 @@ final class Guesses {
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
-    private static final int AT_ONCE = 40;
-    private static final int AT_ONCE_OF_ONE_ADDRESS = 8;
+    private static final int MAX_WAITING = 120;
+    private static final int MAX_WAITING_PER_ADDRESS = 24;
+
+    /** Each further group of this many attempts from one address waits once more, so that more clients gain little. */
+    private static final int ATTEMPTS_PER_PAUSE = 8;
 
     /** Logins are hashed into slots, so that invented names cannot fill the memory. One slot has one pause. */
     private static final int SLOTS = 4096;
 
     private final Map<Integer, WrongStreak> wrong = new ConcurrentHashMap<>();
     private final Map<String, Integer> waiting = new ConcurrentHashMap<>();
-    private final Semaphore room = new Semaphore(AT_ONCE);
+    private final AtomicInteger allWaiting = new AtomicInteger();
     private final LongSupplier nanos;
     private final Consumer<Duration> pause;
 
@@ -73,14 +77,15 @@ final class Guesses {
      *
      * @param address the client's address
      * @param password tells whether the password is right
-     * @return whether the password is right; false without a check if too many attempts are already waiting
+     * @return whether the password is right
+     * @throws TooManyLogins without a check, if too many attempts are already waiting
      */
     boolean accept(String login, String address, BooleanSupplier password) {
         int slot = Math.floorMod(login.hashCode(), SLOTS);
         WrongStreak before = wrong.getOrDefault(slot, new WrongStreak(0, nanos.getAsLong()));
         Duration due = before.isForgotten(nanos.getAsLong()) ? Duration.ZERO : pauseAfter(before.times());
-        if (!due.isZero() && !tryToWait(due, address)) {
-            return false;
+        if (!due.isZero()) {
+            waitInLine(due, address);
         }
         boolean right = password.getAsBoolean();
         if (right) {
@@ -92,25 +97,18 @@ final class Guesses {
         return right;
     }
 
-    /** Sleeps for the pause. Returns false at once if too many attempts are waiting. */
-    private boolean tryToWait(Duration due, String address) {
+    private void waitInLine(Duration due, String address) {
         int ofThisAddress = waiting.merge(address, 1, Integer::sum);
+        int ofAll = allWaiting.incrementAndGet();
         try {
-            return ofThisAddress <= AT_ONCE_OF_ONE_ADDRESS && tryToWait(due);
+            int places = ofThisAddress == 1 ? MAX_WAITING : MAX_WAITING / 2;
+            if (ofThisAddress > MAX_WAITING_PER_ADDRESS || ofAll > places) {
+                throw new TooManyLogins();
+            }
+            pause.accept(due.multipliedBy(1 + (ofThisAddress - 1) / ATTEMPTS_PER_PAUSE));
         } finally {
+            allWaiting.decrementAndGet();
             waiting.computeIfPresent(address, (same, count) -> count == 1 ? null : count - 1);
-        }
-    }
-
-    private boolean tryToWait(Duration due) {
-        if (!room.tryAcquire()) {
-            return false;
-        }
-        try {
-            pause.accept(due);
-            return true;
-        } finally {
-            room.release();
         }
     }
 }

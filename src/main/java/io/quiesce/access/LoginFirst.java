@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
 
@@ -27,6 +28,12 @@ enum LoginFirst implements AuthenticationEntryPoint {
     @Override
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)
             throws IOException {
+        if (why.getCause() instanceof TooManyLogins) {
+            response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(Guesses.LONGEST_PAUSE.toSeconds()));
+            AccessRefusal.write(
+                    response, HttpStatus.TOO_MANY_REQUESTS.value(), "TooManyRequests", TooManyLogins.SENTENCE);
+            return;
+        }
         if (this == PAGES && opensPage(request)) {
             response.sendRedirect(request.getContextPath() + "/login?to=" + encodedTarget(request));
             return;

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.webapp.impl.security.auth.AuthenticationUtil;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,6 +19,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Logs a person in to our own pages and, with the same session, to Tasklist and Cockpit. */
 @Controller
 final class LoginPage {
+
+    private static final String WRONG = "This login was refused: the name or the password is wrong."
+            + " After several wrong passwords the answer takes some seconds.";
 
     private static final Pattern NOT_IN_ADDRESS = Pattern.compile("[^\\w%/?#&=+.~:;,@!$'()*-]+");
 
@@ -33,7 +37,7 @@ final class LoginPage {
 
     @GetMapping("/login")
     String show(@RequestParam(defaultValue = "/") String to, Model model) {
-        return page(to, false, model);
+        return page(to, "", model);
     }
 
     @PostMapping("/login")
@@ -44,9 +48,14 @@ final class LoginPage {
             Model model,
             HttpServletRequest request,
             HttpServletResponse response) {
-        if (!login.accepts(user, password)) {
-            response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
-            return page(to, true, model);
+        try {
+            if (!login.accepts(user, password)) {
+                response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+                return page(to, WRONG, model);
+            }
+        } catch (TooManyLogins busy) {
+            response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
+            return page(to, TooManyLogins.SENTENCE, model);
         }
         // start a new session, because an attacker may know the old session's id
         AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, user));
@@ -62,9 +71,9 @@ final class LoginPage {
         return "redirect:/login";
     }
 
-    private String page(String to, boolean refused, Model model) {
+    private String page(String to, String refusal, Model model) {
         model.addAttribute("to", localPath(to));
-        model.addAttribute("refused", refused);
+        model.addAttribute("refusal", refusal);
         model.addAttribute("lab", lab);
         return "login";
     }

@@ -3,11 +3,13 @@ package io.quiesce.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,28 +72,61 @@ class GuessesTest {
         assertThat(pauses).containsExactly(Duration.ofMillis(250));
     }
 
-    /** Each attempt arrives while all earlier attempts are still waiting. */
     @ParameterizedTest
-    @CsvSource({"8, 1, true", "9, 1, false", "40, 40, true", "41, 41, false"})
-    void onlySomeWaitAtTheSameTimeAndFewOfOneAddress(int attempts, int addresses, boolean lastIsLookedAt) {
-        AtomicInteger begun = new AtomicInteger();
+    @CsvSource({
+        "5, 9, elsewhere, true",
+        "5, 24, elsewhere, true",
+        "1, 9, guesser 0, true",
+        "1, 24, guesser 0, false",
+        "119, 1, elsewhere, true",
+        "120, 1, elsewhere, false"
+    })
+    void theRightPasswordIsAcceptedWhileOthersGuessOrItsOwnerIsToldToRetry(
+            int addresses, int clientsEach, String ownAddress, boolean accepted) {
+        Deque<String> arriving = new ArrayDeque<>();
+        IntStream.range(0, addresses * clientsEach).forEach(client -> arriving.add("guesser " + client % addresses));
+        arriving.add(ownAddress);
+        List<Boolean> answers = new ArrayList<>();
         AtomicReference<Guesses> all = new AtomicReference<>();
-        List<Integer> lookedAt = new ArrayList<>();
-        Runnable another = () -> {
-            int attempt = begun.incrementAndGet();
-            all.get().accept("admin", "from " + attempt % addresses, () -> lookedAt.add(attempt));
+        // each attempt arrives while all earlier ones still wait
+        Runnable next = () -> {
+            while (!arriving.isEmpty()) {
+                String address = arriving.remove();
+                boolean isOwner = arriving.isEmpty();
+                try {
+                    boolean answer = all.get().accept("admin", address, () -> isOwner);
+                    if (isOwner) {
+                        answers.add(answer);
+                    }
+                } catch (TooManyLogins busy) {
+                    assertThat(busy.getStatus().getStatusCode()).isEqualTo(429);
+                }
+            }
         };
+        all.set(new Guesses(nanos::get, pause -> next.run()));
+        all.get().accept("admin", HOME, () -> false);
+
+        next.run();
+
+        assertThat(answers).isEqualTo(accepted ? List.of(true) : List.of());
+    }
+
+    @Test
+    void moreClientsOfOneAddressWaitLonger() {
+        AtomicReference<Guesses> all = new AtomicReference<>();
         all.set(new Guesses(nanos::get, pause -> {
-            if (begun.get() < attempts) {
-                another.run();
+            pauses.add(pause);
+            if (pauses.size() < 17) {
+                all.get().accept("admin", HOME, () -> false);
             }
         }));
         all.get().accept("admin", HOME, () -> false);
 
-        another.run();
+        all.get().accept("admin", HOME, () -> false);
 
-        assertThat(lookedAt.contains(attempts)).isEqualTo(lastIsLookedAt);
-        assertThat(lookedAt).contains(1);
+        assertThat(List.of(pauses.get(7), pauses.get(8), pauses.get(16)))
+                .extracting(Duration::toMillis)
+                .containsExactly(250L, 500L, 750L);
     }
 
     private void wrongOnes(int count) {

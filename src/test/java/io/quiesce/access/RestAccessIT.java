@@ -7,7 +7,11 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,23 @@ class RestAccessIT extends WithDecideRunbook {
         }
 
         assertStatus(200, Browser.basic(port, "guessed", "right-password").get(REST + "/task"));
+    }
+
+    @Test
+    void aFullQueueIsNotReportedAsAWrongPassword() {
+        newcomer("besieged", "right-password");
+        Browser stranger = Browser.basic(port, "besieged", "wrong");
+        Browser owner = Browser.basic(port, "besieged", "right-password");
+        IntStream.range(0, 3).forEach(attempt -> stranger.get(REST + "/task"));
+        ExecutorService clients = Executors.newCachedThreadPool();
+
+        List<CompletableFuture<Integer>> answers = IntStream.range(0, 60)
+                .mapToObj(client -> CompletableFuture.supplyAsync(
+                        () -> owner.get(REST + "/engine").statusCode(), clients))
+                .toList();
+
+        assertThat(answers).extracting(CompletableFuture::join).contains(200).isSubsetOf(200, 429);
+        clients.shutdown();
     }
 
     @Test
