@@ -3,6 +3,10 @@ server:
   shutdown: graceful
   # what a proxy on this machine or in a private network says of the browser's connection
   forward-headers-strategy: native
+  tomcat:
+    max-http-form-post-size: 1MB
+    # a client that sends its whole body before it listens still gets the 413; what is skipped costs no memory
+    max-swallow-size: 512MB
   servlet:
     session:
       cookie:
@@ -13,6 +17,10 @@ spring:
     name: quiesce
   main:
     banner-mode: "off"
+  servlet:
+    multipart:
+      # only Camunda takes uploads, and it reads them itself
+      enabled: false
   lifecycle:
     timeout-per-shutdown-phase: 20s
   datasource:

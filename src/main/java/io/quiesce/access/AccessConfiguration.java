@@ -4,6 +4,7 @@ import static jakarta.servlet.DispatcherType.ASYNC;
 import static jakarta.servlet.DispatcherType.ERROR;
 import static jakarta.servlet.DispatcherType.FORWARD;
 
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
@@ -56,6 +57,8 @@ class AccessConfiguration {
         "/", "/runs", "/runs.csv", "/runs/**", "/notices/**", "/in-advance/**", "/power-failure", "/login", "/logout"
     };
 
+    private static final RequestMatcher PROBES = paths("/actuator/health/liveness", "/actuator/health/readiness");
+
     /** The groups that may look at runs. */
     private static final String[] ONLOOKERS = {
         WorkGroup.OPERATOR.id(),
@@ -73,6 +76,11 @@ class AccessConfiguration {
     @Bean
     static QueriesWithoutCode queriesWithoutCode() {
         return new QueriesWithoutCode();
+    }
+
+    @Bean
+    static CommentsOfVisibleTasks commentsOfVisibleTasks() {
+        return new CommentsOfVisibleTasks();
     }
 
     @Bean
@@ -102,6 +110,14 @@ class AccessConfiguration {
                 people.establishAdministrator(settings.resetAdmin());
             }
         };
+    }
+
+    /** Runs before any filter that reads the body. */
+    @Bean
+    FilterRegistrationBean<BodyLimit> bodyLimit() {
+        var filter = new FilterRegistrationBean<>(new BodyLimit());
+        filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return filter;
     }
 
     /** Makes redirects relative, so that they work behind any proxy, whatever its scheme and port. */
@@ -218,7 +234,7 @@ class AccessConfiguration {
                                 "Only operators, approvers, auditors and administrators may look at this.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
-                        .requestMatchers(paths("/actuator/health/liveness", "/actuator/health/readiness"))
+                        .requestMatchers(AccessConfiguration::isProbe)
                         .permitAll()
                         .anyRequest()
                         .hasAnyAuthority(ONLOOKERS))
@@ -262,6 +278,11 @@ class AccessConfiguration {
     private static void answerNotFound(ExceptionHandlingConfigurer<HttpSecurity> refused) {
         refused.authenticationEntryPoint(new HttpStatusEntryPoint(HttpStatus.NOT_FOUND))
                 .accessDeniedHandler((request, response, why) -> response.setStatus(HttpStatus.NOT_FOUND.value()));
+    }
+
+    /** Spring Boot lets the parameter {@code path} select another part of the health (CVE-2026-59413). */
+    private static boolean isProbe(HttpServletRequest request) {
+        return PROBES.matches(request) && request.getParameter("path") == null;
     }
 
     private static RequestMatcher paths(String... patterns) {

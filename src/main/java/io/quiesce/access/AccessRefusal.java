@@ -15,6 +15,10 @@ final class AccessRefusal {
         response.setStatus(status);
         response.setContentType(MediaType.APPLICATION_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());
-        response.getWriter().write("{\"type\":\"%s\",\"message\":\"%s\"}".formatted(type, message));
+        byte[] body =
+                "{\"type\":\"%s\",\"message\":\"%s\"}".formatted(type, message).getBytes(StandardCharsets.UTF_8);
+        // the length completes the response, so that nothing can be appended to it
+        response.setContentLength(body.length);
+        response.getOutputStream().write(body);
     }
 }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -52,9 +53,11 @@ final class Browser {
     }
 
     HttpResponse<String> post(String path, String json, String... headers) {
-        return send(request(path, headers)
-                .header("Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(json)));
+        return post(path, "application/json", BodyPublishers.ofString(json), headers);
+    }
+
+    HttpResponse<String> post(String path, String type, BodyPublisher body, String... headers) {
+        return send(request(path, headers).header("Content-Type", type).POST(body));
     }
 
     HttpResponse<String> put(String path, String json, String... headers) {
