@@ -33,7 +33,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- newer than what Spring Boot brings, since those have published faults -->
     <tomcat.version>10.1.63</tomcat.version>
-    <jackson-bom.version>2.21.5</jackson-bom.version>
+    <jackson-bom.version>2.21.10</jackson-bom.version>
     <postgresql.version>42.7.13</postgresql.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <logback.version>1.5.36</logback.version>
@@ -464,13 +464,46 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
           <mainClass>io.quiesce.Quiesce</mainClass>
-          <jvmArguments>-Xmx512m</jvmArguments>
+          <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError</jvmArguments>
         </configuration>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- the inner loop: the unit tests that need no lab, without static analysis -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <skipITs>true</skipITs>
+        <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <proc>none</proc>
+              <compilerArgs combine.self="override">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <excludes>
+                <exclude>io/quiesce/lab/**</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>matrix</id>
       <properties>
