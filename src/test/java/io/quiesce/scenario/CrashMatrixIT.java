@@ -1,24 +1,29 @@
 package io.quiesce.scenario;
 
+import static io.quiesce.scenario.CrashResults.UNHARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.CrashResults.Line;
 import io.quiesce.scenario.Voyage.Plan;
 import io.quiesce.scenario.Voyage.Store;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -27,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Kills the engine at each moment of each step of the runbooks for Open vStorage and VxVM, and at random times.
+ * Kills the engine at each moment of each step of the shipped runbooks, and at random times.
  * Compares the effects on the hosts with those of an unharmed engine. This takes hours; {@code mvn -Pcrash verify}
  * resumes where it stopped. {@code -Dvoyages=REGEX} selects voyages by name.
  */
@@ -80,22 +85,35 @@ class CrashMatrixIT {
     @TestFactory
     Stream<DynamicTest> nothingIsLostAndNothingIsDoneTwice() throws IOException {
         CrashPage.write(results);
-        Future<Line> unharmed = executor.submit(() -> resultOf(CrashResults.UNHARMED, Plan.unharmed(Store.H2), ""));
         List<DynamicTest> tests = new ArrayList<>();
+        for (Fleet fleet : Fleet.values()) {
+            tests.addAll(voyagesOf(fleet));
+        }
+        return tests.stream();
+    }
+
+    /** The selected voyages of a fleet, after the unharmed one with which they are compared. */
+    private List<DynamicTest> voyagesOf(Fleet fleet) {
+        Map<String, Function<Line, Line>> voyages = new LinkedHashMap<>();
         for (Random random : RANDOM) {
             for (int number = 1; number <= random.number(); number++) {
                 String name = random.name() + " " + number;
                 Plan plan = new Plan("RANDOM", 0, Set.of(), Set.of(), false, random.deaths(), random.store(), number);
-                tests.add(test(name, executor.submit(() -> {
-                    unharmed.get();
-                    return resultOf(name, plan, "");
-                })));
+                voyages.put(name, unharmed -> resultOf(fleet, name, plan, ""));
             }
         }
         for (Round round : Round.values()) {
-            tests.add(test(round.name(), executor.submit(() -> resultOf(round, unharmed.get()))));
+            voyages.put(round.name(), unharmed -> resultOf(fleet, round, unharmed));
         }
-        return Stream.concat(Stream.of(test(CrashResults.UNHARMED, unharmed)), tests.stream());
+        voyages.keySet().removeIf(name -> !fleet.voyage(name).matches(ONLY));
+        if (voyages.isEmpty() && !fleet.voyage(UNHARMED).matches(ONLY)) {
+            return List.of();
+        }
+        Future<Line> unharmed = executor.submit(() -> resultOf(fleet, UNHARMED, Plan.unharmed(Store.H2), ""));
+        List<DynamicTest> tests = new ArrayList<>(List.of(test(fleet.voyage(UNHARMED), unharmed)));
+        voyages.forEach((name, voyage) ->
+                tests.add(test(fleet.voyage(name), executor.submit(() -> voyage.apply(unharmed.get())))));
+        return tests;
     }
 
     private static DynamicTest test(String name, Future<Line> voyage) {
@@ -109,11 +127,11 @@ class CrashMatrixIT {
     }
 
     /** Runs a round, and repeats it for the steps that were not reached or ended before the kill. */
-    private Line resultOf(Round round, Line unharmed) throws IOException {
-        Line line = resultOf(round.name(), round.plan(unharmed, Set.of()), round.column);
-        Set<String> missed = without(CrashPage.steps(), line.killed());
+    private Line resultOf(Fleet fleet, Round round, Line unharmed) {
+        Line line = resultOf(fleet, round.name(), round.plan(unharmed, Set.of()), round.column);
+        Set<String> missed = without(fleet.steps(), line.killed());
         for (int time = 1; time <= MAX_REPEATS && line.faults().isEmpty() && !missed.isEmpty(); time++) {
-            line = resultOf(round.name() + " again " + time, round.plan(unharmed, missed), round.column);
+            line = resultOf(fleet, round.name() + " again " + time, round.plan(unharmed, missed), round.column);
             missed = without(missed, line.killed());
         }
         return line;
@@ -125,19 +143,24 @@ class CrashMatrixIT {
         return rest;
     }
 
-    private Line resultOf(String name, Plan plan, String column) throws IOException {
-        Line before = results.done(name).orElse(null);
-        if (before != null || !name.matches(ONLY) && !name.equals(CrashResults.UNHARMED)) {
-            return before != null ? before : emptyResult(name, plan);
+    private Line resultOf(Fleet fleet, String name, Plan plan, String column) {
+        try {
+            Optional<Line> before = results.done(fleet.voyage(name));
+            return before.isPresent() ? before.get() : travel(fleet, fleet.voyage(name), plan, column);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    private Line travel(Fleet fleet, String name, Plan plan, String column) throws IOException {
         Path own = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target/voyages").toAbsolutePath()), "voyage");
         Voyage.Result result;
-        try (Voyage voyage = new Voyage(own, Journey.ALL, plan)) {
+        try (Voyage voyage = new Voyage(own, fleet.routes(), plan)) {
             result = voyage.go();
         }
         List<String> faults = new ArrayList<>(new TreeSet<>(result.faults()));
-        results.done(CrashResults.UNHARMED)
+        results.done(fleet.voyage(UNHARMED))
                 .ifPresent(unharmed -> faults.addAll(differences(unharmed.effects(), result.effects())));
         if (faults.isEmpty()) {
             remove(own);
@@ -147,11 +170,6 @@ class CrashMatrixIT {
         Line line = results.add(name, plan.store(), column, result, faults);
         CrashPage.write(results);
         return line;
-    }
-
-    private Line emptyResult(String name, Plan plan) {
-        return new Line(
-                results.version(), name, plan.store(), "", 0, List.of(), Set.of(), Set.of(), Map.of(), 0, List.of());
     }
 
     private static void remove(Path directory) throws IOException {

@@ -11,19 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /** Writes {@code docs/crash-matrix.md}. Each table shows the last version with complete results. */
 final class CrashPage {
 
     private static final Path PAGE = Path.of("docs/crash-matrix.md");
-    private static final List<String> RUNBOOKS = List.of(
-            "open-vstorage-shutdown",
-            "open-vstorage-stop-server",
-            "open-vstorage-restart",
-            "open-vstorage-health-check",
-            "vxvm-clean-leave",
-            "vxvm-rejoin",
-            "vxvm-assess-recovery");
     private static final List<String> MOMENTS = List.of("before", "during", "after");
     private static final int LEAST_IN_A_CELL = 3;
     private static final int LEAST_AT_ANY_TIME = 500;
@@ -31,20 +24,12 @@ final class CrashPage {
 
     private CrashPage() {}
 
-    /** The rows of the matrix, as {@code RUNBOOK/PROCESS/STEP}. */
-    static List<String> steps() {
-        return RUNBOOKS.stream()
-                .flatMap(runbook -> CrashResults.steps(runbook).stream().map(step -> runbook + "/" + step))
-                .toList();
-    }
-
     static synchronized void write(CrashResults results) throws IOException {
         Files.writeString(PAGE, text(results.all(), results.version()));
     }
 
     /** @param all the results of all versions, oldest first */
     static String text(List<Line> all, String currentVersion) {
-        String stepTableVersion = lastCompleteVersion(all, currentVersion, lines -> cellsWithTooFewKills(lines) == 0);
         String randomTableVersion = lastCompleteVersion(
                 all,
                 currentVersion,
@@ -56,7 +41,7 @@ final class CrashPage {
                 # Crash matrix
 
                 `mvn -Pcrash verify` generates this page. Its tests kill the packaged jar by SIGKILL and start it again.
-                Four runs were active at a time. The lab ran in a separate process, which was not killed.
+                Two or four runs were active at a time. The lab ran in a separate process, which was not killed.
 
                 A voyage is one such test. It counts only if all of this was true afterwards:
 
@@ -74,13 +59,16 @@ final class CrashPage {
 
                 ## At each step
 
-                Version `%s`. *Before*: the step is claimed and has sent nothing. *During*: a command was sent or answered.
+                *Before*: the step is claimed and has sent nothing. *During*: a command was sent or answered.
                 That command is the first act, if the step has one. A step without commands has not committed its result.
                 *After*: the step is over, and its result is not yet stored. `2 + 1` means two kills on H2 and one on PostgreSQL.
 
                 """
-                        .formatted(currentVersion, stepTableVersion));
-        appendStepTables(page, faultlessLines(all, stepTableVersion));
+                        .formatted(currentVersion));
+        for (Fleet fleet : Fleet.values()) {
+            String version = lastVersion(all, currentVersion, fleet);
+            appendStepTables(page, fleet, version, faultlessLines(all, version));
+        }
         page.append("## At any time%n%nVersion `%s`.%n%n".formatted(randomTableVersion));
         appendRandomKills(page, randomVoyages(faultlessLines(all, randomTableVersion)));
         appendTotals(page, all, currentVersion);
@@ -97,6 +85,19 @@ final class CrashPage {
                 .orElse(currentVersion);
     }
 
+    /** The version with the fewest gaps in the tables of a fleet; of several, the newest. */
+    private static String lastVersion(List<Line> all, String currentVersion, Fleet fleet) {
+        long fewest = all.stream()
+                .map(Line::version)
+                .distinct()
+                .mapToLong(version ->
+                        missingKills(fleet, faultlessLines(all, version)).sum())
+                .min()
+                .orElse(0);
+        return lastCompleteVersion(
+                all, currentVersion, lines -> missingKills(fleet, lines).sum() == fewest);
+    }
+
     private static List<Line> faultlessLines(List<Line> all, String version) {
         return all.stream()
                 .filter(line -> line.version().equals(version) && line.faults().isEmpty())
@@ -104,7 +105,7 @@ final class CrashPage {
     }
 
     private static List<Line> randomVoyages(List<Line> lines) {
-        return lines.stream().filter(line -> line.voyage().startsWith("random")).toList();
+        return lines.stream().filter(line -> line.voyage().contains("random")).toList();
     }
 
     private static List<Line> of(List<Line> lines, Store store) {
@@ -115,17 +116,18 @@ final class CrashPage {
         return lines.stream().mapToInt(Line::deaths).sum();
     }
 
-    private static long cellsWithTooFewKills(List<Line> lines) {
-        return steps().stream()
+    /** For each cell of a fleet's tables, the number of kills that it lacks. */
+    private static LongStream missingKills(Fleet fleet, List<Line> lines) {
+        return fleet.steps().stream()
                 .flatMap(step -> MOMENTS.stream().map(moment -> count(lines, moment, step)))
-                .filter(times -> times < LEAST_IN_A_CELL)
-                .count();
+                .mapToLong(times -> Math.max(0, LEAST_IN_A_CELL - times));
     }
 
-    private static void appendStepTables(StringBuilder page, List<Line> lines) {
-        for (String runbook : RUNBOOKS) {
-            page.append("### `%s`%n%n| process | step | before | during | after |%n|---|---|---|---|---|%n"
-                    .formatted(runbook));
+    private static void appendStepTables(StringBuilder page, Fleet fleet, String version, List<Line> lines) {
+        for (String runbook : fleet.runbooks()) {
+            page.append(
+                    "### `%s`%n%nVersion `%s`.%n%n| process | step | before | during | after |%n|---|---|---|---|---|%n"
+                            .formatted(runbook, version));
             for (String step : CrashResults.steps(runbook)) {
                 String[] words = step.split("/");
                 page.append("| `%s` | `%s` |".formatted(words[0], words[1]));
@@ -139,11 +141,12 @@ final class CrashPage {
             }
             page.append('\n');
         }
-        long incompleteCells = cellsWithTooFewKills(lines);
+        long incompleteCells =
+                missingKills(fleet, lines).filter(kills -> kills > 0).count();
         page.append(
                 incompleteCells == 0
-                        ? "Each cell counts at least three.\n\n"
-                        : "%d cells count less than three: the matrix is not whole yet.%n%n"
+                        ? "Each cell of these tables counts at least three.\n\n"
+                        : "%d cells of these tables count less than three: this part is not complete.%n%n"
                                 .formatted(incompleteCells));
     }
 

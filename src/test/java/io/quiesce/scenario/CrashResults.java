@@ -83,7 +83,7 @@ final class CrashResults {
                 result.killed(),
                 acting,
                 new TreeSet<>(result.visited().keySet()),
-                voyage.equals(UNHARMED) ? result.effects() : Map.of(),
+                voyage.endsWith(UNHARMED) ? result.effects() : Map.of(),
                 result.slowestTakeOver(),
                 faults);
         try {

@@ -56,6 +56,26 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
+    @Tag("matrix")
+    @Test
+    void anEngineThatIsKilledAtTheChangesOfCephAndPlainHostsMakesEachOnce() {
+        Set<String> changing = Set.of(
+                "ceph-shutdown/run-command/Task_ActByCommand",
+                "ceph-shutdown/ceph-stop-services/Task_StopOsds",
+                "hosts-shutdown/stop-applications/Task_HaltApplications",
+                "hosts-shutdown/shut-down-hosts/Task_ShutDownHosts");
+        Plan plan = new Plan("ANSWERED", 0, changing, changing, false, 0, Store.H2, 0);
+
+        try (Voyage voyage = new Voyage(directory, SharedStepJourneys.SHUTDOWNS, plan)) {
+            Result result = voyage.go();
+
+            assertThat(result.faults()).isEmpty();
+            assertThat(result.killed()).containsAll(changing);
+            assertThat(result.effects()).containsKeys("db-1: service stopped ledger", "ce-4: shutdown requested ce-4");
+            assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
+        }
+    }
+
     /** Proves that the check can fail. After the kill, a machine that ignores requests looks as if never asked. */
     @Tag("matrix")
     @Test

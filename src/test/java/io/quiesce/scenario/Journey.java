@@ -38,7 +38,7 @@ record Journey(
     /** A pseudo-decision that aborts the run instead of answering. */
     static final String ABORT = "abort";
 
-    private static final Consumer<LabHosts> NOTHING = hosts -> {};
+    static final Consumer<LabHosts> NOTHING = hosts -> {};
     private static final String UPSTART = "ovs-lab";
     private static final String SYSTEMD = "ovs-lab-systemd";
     private static final String VCS = "vx-lab";
@@ -390,7 +390,7 @@ record Journey(
                     "End_ServerWasKeptOnline",
                     hosts -> hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of()))));
 
-    private static Answer answer(String decision) {
+    static Answer answer(String decision) {
         return answer(decision, NOTHING);
     }
 
@@ -402,7 +402,7 @@ record Journey(
         return answer(decision, hosts -> hosts.mend(node, fault));
     }
 
-    private static List<Answer> one(String decision) {
+    static List<Answer> one(String decision) {
         return List.of(answer(decision));
     }
 
