@@ -19,7 +19,12 @@ import java.util.zip.ZipOutputStream;
  */
 final class LeftBehind {
 
-    static final String RESOURCE = "/previous-release/left-behind.zip";
+    /** The archive of commit 156406e. */
+    static final String FORMAT_1 = "/previous-release/left-behind.zip";
+
+    /** The archive of commit 5995c45a. */
+    static final String FORMAT_2 = "/previous-release/left-behind-2.zip";
+
     static final String DATABASE = "db.mv.db";
 
     private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");
@@ -41,11 +46,11 @@ final class LeftBehind {
      * Restores the archive into a directory in which the current lab was started once and stopped. The state of its
      * hosts is removed first, including files that the archive does not have.
      */
-    static void putInto(Path directory) throws IOException {
+    static void putInto(Path directory, String archive) throws IOException {
         for (Path cluster : clusters(directory)) {
             remove(cluster);
         }
-        try (InputStream resource = LeftBehind.class.getResourceAsStream(RESOURCE);
+        try (InputStream resource = LeftBehind.class.getResourceAsStream(archive);
                 ZipInputStream in = new ZipInputStream(resource)) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 Path file = directory.resolve(entry.getName());

@@ -1,5 +1,11 @@
 package io.quiesce.scenario;
 
+import static io.quiesce.scenario.Upgrade.BARE;
+import static io.quiesce.scenario.Upgrade.CEPH;
+import static io.quiesce.scenario.Upgrade.HOSTS;
+import static io.quiesce.scenario.Upgrade.OVS;
+import static io.quiesce.scenario.Upgrade.SYSTEMD;
+import static io.quiesce.scenario.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link UpgradeIT}. Runs
+ * Starts runs on a packaged release, lets them wait for a person, and archives that state for {@link UpgradeFromFormat2IT}. Runs
  * only on request; the README beside the archive says how.
  */
 final class LeftBehindMaker {
@@ -26,9 +32,9 @@ final class LeftBehindMaker {
     void keepsWhatTheReleaseLeavesBehind() throws IOException, SQLException {
         Path jar = Path.of(System.getProperty("release")).toAbsolutePath();
         try (Forked lab = Forked.jar(
-                jar, directory, "lab", List.of("lab", "--directory=lab", "--port=0", "--pace=" + UpgradeIT.PACE))) {
+                jar, directory, "lab", List.of("lab", "--directory=lab", "--port=0", "--pace=" + Upgrade.PACE))) {
             int labPort = lab.awaitPort();
-            try (Forked engine = Forked.jar(jar, directory, "engine", UpgradeIT.engine(directory))) {
+            try (Forked engine = Forked.jar(jar, directory, "engine", Upgrade.engineArguments(directory))) {
                 startRuns(labPort, engine.awaitPort());
             }
         }
@@ -37,30 +43,37 @@ final class LeftBehindMaker {
                 Statement statement = connection.createStatement()) {
             statement.execute("shutdown compact");
         }
-        LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.RESOURCE));
+        LeftBehind.keep(directory, Path.of("src/test/resources" + LeftBehind.FORMAT_2));
     }
 
     private static void startRuns(int labPort, int port) {
-        Run over = start(port, "vxvm-clean-leave", UpgradeIT.BARE, Map.of("node", "vb-2"));
-        over.approve();
-        new LabHosts(labPort, UpgradeIT.VX)
-                .fault("vx-3", "process-holder", Map.of("target", "/oradata", "command", "rman"));
-        Run leave = start(port, "vxvm-clean-leave", UpgradeIT.VX, Map.of("node", "vx-3", "drainLimit", "PT2S"));
-        leave.approve();
-        new LabHosts(labPort, UpgradeIT.SYSTEMD).fault("os-e1", "acpi-deaf-vm", Map.of());
-        Run server = start(
-                port, "open-vstorage-stop-server", UpgradeIT.SYSTEMD, Map.of("node", "os-e1", "drainLimit", "PT2S"));
-        server.approve();
-        Run shutdown = start(port, "open-vstorage-shutdown", UpgradeIT.OVS, Map.of());
+        new LabHosts(labPort, VX).fault("vx-3", "process-holder", Map.of("target", "/oradata", "command", "rman"));
+        new LabHosts(labPort, BARE)
+                .fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
+        new LabHosts(labPort, SYSTEMD).fault("os-e1", "acpi-deaf-vm", Map.of());
+        new LabHosts(labPort, CEPH).fault("ce-c1", "image-held", Map.of());
 
-        shutdown.awaitTask("Task_ApprovePlan");
+        Run forcedLeave = start(port, "vxvm-clean-leave", VX, Map.of("node", "vx-3", "drainLimit", "PT2S"));
+        Run leave = start(port, "vxvm-clean-leave", BARE, Map.of("node", "vb-2", "drainLimit", "PT2S"));
+        Run server = start(port, "open-vstorage-stop-server", SYSTEMD, Map.of("node", "os-e1", "drainLimit", "PT2S"));
+        Run ceph = start(port, "ceph-shutdown", CEPH, Map.of("drainLimit", "PT20S"));
+        List.of(forcedLeave, leave, server, ceph).forEach(Run::approve);
+        start(port, "open-vstorage-shutdown", OVS, Map.of()).awaitTask("Task_ApprovePlan");
+        start(port, "hosts-shutdown", HOSTS, Map.of()).awaitTask("Task_ApprovePlan");
+
         leave.awaitTask("Task_DecideLongDrain");
-        server.awaitTask("Task_DecideLongVmDrain");
-        assertThat(over.end()).isEqualTo("End_NodeHasLeftCleanly");
+        assertThat(ceph.shown("Task_DecideLongWait", "drain").toString()).contains("rbd_header");
+        assertThat(forcedLeave.shown("Task_DecideLongDrain", "drain").toString())
+                .contains("rman");
+        forcedLeave.decide("operator", "Task_DecideLongDrain", "offline-anyway");
+        forcedLeave.awaitTask("Task_ConfirmForce");
+        assertThat(server.shown("Task_DecideLongVmDrain", "drain").toString()).contains("running");
+        server.decide("operator", "Task_DecideLongVmDrain", "destroy");
+        server.awaitTask("Task_ConfirmForce");
     }
 
     private static Run start(int port, String runbook, String cluster, Map<String, Object> more) {
-        Map<String, Object> values = Map.of("cluster", cluster, "reason", UpgradeIT.REASON);
+        Map<String, Object> values = Map.of("cluster", cluster, "reason", Upgrade.REASON);
         for (Map.Entry<String, Object> each : more.entrySet()) {
             values = Run.with(values, each.getKey(), each.getValue());
         }

@@ -75,7 +75,7 @@ class RefusedStartIT {
     @Test
     void theLabStartsOnTheFileThatItLeftInAnEarlierRelease() throws IOException {
         Path before = Files.createDirectories(directory.resolve("before/lab")).getParent();
-        LeftBehind.putInto(before);
+        LeftBehind.putInto(before, LeftBehind.FORMAT_1);
 
         try (Forked lab = Forked.start(
                 directory,
