@@ -1,11 +1,14 @@
 package io.quiesce.command;
 
+import io.quiesce.command.ShellLine.CodeUse;
+import io.quiesce.command.ShellLine.Risk;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,10 +22,16 @@ import java.util.stream.Collectors;
  */
 public final class FilledLine {
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
+    static final Pattern PLACE = Pattern.compile("\\{\\{ *([A-Za-z][A-Za-z0-9_]{0,63}) *}}");
 
-    /** Inside quotes these names are not placeholders but keywords of a Go template, as in Docker's output formats. */
-    private static final Set<String> GO_KEYWORDS = Set.of("break", "continue", "else", "end");
+    /** Inside quotes these names are not placeholders but words of a Go template, as in Docker's output formats. */
+    private static final Set<String> GO_KEYWORDS =
+            Set.of("break", "continue", "else", "end", "print", "println", "true", "false", "nil");
+
+    /** Names whose values are always names from the inventory. */
+    private static final Set<String> INVENTORY_NAMES = Set.of("cluster", "node", "each");
+
+    private static final String AS_ARGUMENT = "pass it as an argument: sh -c 'echo \"$1\"' sh %s";
 
     private final String line;
     private final List<LinePlaceholder> places;
@@ -65,8 +74,68 @@ public final class FilledLine {
                     .formatted(place.text(), line.charAt(place.from() - 1)));
         }
         return ShellNesting.unsafeContextAfter(line.substring(0, place.from()))
-                .map(what ->
-                        "'%s' stands within %s; write it outside, it is quoted anyway".formatted(place.text(), what));
+                .map(what -> "'%s' stands within %s; write it as a word of its own, it is quoted anyway. If a second"
+                                .formatted(place.text(), what)
+                        + " shell needs it, " + AS_ARGUMENT.formatted(place.text()));
+    }
+
+    /**
+     * Describes the first place where a value would run as a command, whatever the value is, in a sentence without a
+     * full stop. Quoting protects a value from one shell only, and not from a second one such as {@code sh -c}.
+     *
+     * @param isUntrusted whether the value of a name comes from a form or a host
+     */
+    public Optional<String> codeFault(Predicate<String> isUntrusted) {
+        return firstCodeFault(use -> use.risk() == Risk.ANY_VALUE && isUntrusted.test(use.placeholder()));
+    }
+
+    /**
+     * Like {@link #codeFault(Predicate)}, and also finds places where only some values would run as a command. A value
+     * is trusted only if it is the inventory's: a form field or an answer cannot pass as the fact of the same name.
+     *
+     * @param values the values that are known so far
+     * @param facts the facts of the inventory
+     */
+    public Optional<String> codeFault(Map<String, List<String>> values, Map<String, List<String>> facts) {
+        return firstCodeFault(use -> {
+            List<String> given = values.getOrDefault(use.placeholder(), List.of());
+            return !given.equals(facts.get(use.placeholder()))
+                    && switch (use.risk()) {
+                        case ANY_VALUE -> true;
+                        case OPTION -> given.stream().anyMatch(value -> value.startsWith("-"));
+                        case NON_NUMBER -> given.stream().anyMatch(value -> value.contains("["));
+                    };
+        });
+    }
+
+    private Optional<String> firstCodeFault(Predicate<CodeUse> isFault) {
+        Set<String> names = names();
+        try {
+            return ShellLine.of(line).codeUses().stream()
+                    .filter(use -> names.contains(use.placeholder()) && !INVENTORY_NAMES.contains(use.placeholder()))
+                    .filter(isFault)
+                    .findFirst()
+                    .map(FilledLine::describe);
+        } catch (IllegalArgumentException tooDeep) {
+            return Optional.ofNullable(tooDeep.getMessage());
+        }
+    }
+
+    private static String describe(CodeUse use) {
+        String place = "{{" + use.placeholder() + "}}";
+        String how = use.program().isEmpty() ? "be run as a program" : "be run as code by " + use.program();
+        String remedy = use.program().matches("ssh|rsh")
+                ? "pass it as input: printf '%%s\\n' %s | ssh HOST 'read -r v; echo \"$v\"'"
+                : AS_ARGUMENT;
+        return switch (use.risk()) {
+            case ANY_VALUE ->
+                "'%s' would %s, which only a fact of the inventory may; write the command out and %s"
+                        .formatted(place, how, remedy.formatted(place));
+            case OPTION ->
+                "the value of '%s' begins with '-', so %s would take it as an option; write -- before it"
+                        .formatted(place, use.program());
+            case NON_NUMBER -> "the value of '%s' would %s, expected a number".formatted(place, how);
+        };
     }
 
     /**

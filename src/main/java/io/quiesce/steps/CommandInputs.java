@@ -5,8 +5,10 @@ import io.quiesce.work.InputCheck;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,15 @@ final class CommandInputs implements InputCheck {
     /** Uses only the regex syntax that Java and the Modeler share. */
     static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
 
-    static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{";
+    static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{"
+            + " (write $NAME for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
     static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
     static final String PLACEHOLDERS =
             "{{name}} stands for a value: a field of the start form, a fact of the inventory,"
-                    + " or an answer that an earlier step has kept.";
+                    + " or an answer that an earlier step has kept. Only a fact may be run as code, as by sh -c, ssh or eval.";
+
+    /** The values that never come from the inventory. */
+    private static final Set<String> OF_PEOPLE = Set.of("reason", "person");
 
     private static final Duration LONGEST_READ = Duration.ofMinutes(10);
     private static final Duration LONGEST_ACT = Duration.ofDays(7);
@@ -40,7 +46,8 @@ final class CommandInputs implements InputCheck {
     }
 
     private static Optional<String> fault(Map<String, String> fixed, boolean acts) {
-        Function<String, Optional<String>> ofLine = line -> FilledLine.of(line).fault();
+        Function<String, Optional<String>> ofLine =
+                line -> FilledLine.of(line).fault().or(() -> FilledLine.of(line).codeFault(OF_PEOPLE::contains));
         return faultIn(fixed.get("within"), within -> withinFault(within, acts))
                 .or(() -> faultIn(fixed.get("exitCodes"), CommandInputs::exitCodeFault))
                 .or(() -> faultIn(fixed.get("command"), ofLine))
@@ -78,8 +85,21 @@ final class CommandInputs implements InputCheck {
         return Arrays.stream(text.split(",")).map(String::strip).map(Integer::valueOf);
     }
 
+    /**
+     * Says why a line would run a value from a form or a host as a command.
+     *
+     * @param values the values that are known so far, without those that a host will supply later
+     */
+    static Optional<String> valueFault(String line, RunScope scope, Map<String, List<String>> values) {
+        return FilledLine.of(line).codeFault(values, scope.cluster().facts()).map(why -> lineFault(line, why));
+    }
+
     /** Says why the placeholders of a line cannot be filled in. */
     static String lineFault(String line, IllegalArgumentException unusable) {
-        return "The command is '%s', and %s.".formatted(line, unusable.getMessage());
+        return lineFault(line, String.valueOf(unusable.getMessage()));
+    }
+
+    private static String lineFault(String line, String why) {
+        return "The command is '%s', and %s.".formatted(line, why);
     }
 }

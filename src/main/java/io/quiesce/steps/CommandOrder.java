@@ -19,7 +19,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A parsed and validated command of a diagram, with the rules for judging its results. Pure.
@@ -77,6 +79,13 @@ record CommandOrder(
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
         return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+    }
+
+    /** The command and its checks, as written. */
+    List<String> lines() {
+        return Stream.of(Optional.of(line), pace.before(), pace.after())
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** Fills in the placeholders of a line for one node. */

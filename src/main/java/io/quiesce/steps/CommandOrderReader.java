@@ -41,10 +41,9 @@ final class CommandOrderReader {
         ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
         CommandOrder order = new CommandOrder(targets, line, values, within, acts, pace, expected);
         // a line that cannot be filled in is refused before the first node gets its command
-        for (Target target : targets) {
-            order.filled(line, target);
-            pace.before().ifPresent(check -> order.filled(check, target));
-            pace.after().ifPresent(check -> order.filled(check, target));
+        for (String sent : order.lines()) {
+            targets.forEach(target -> order.filled(sent, target));
+            CommandInputs.valueFault(sent, scope, values).ifPresent(CommandOrderReader::refuse);
         }
         return order;
     }

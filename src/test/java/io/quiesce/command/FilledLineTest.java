@@ -125,7 +125,7 @@ class FilledLineTest {
     /** Released diagrams have such commands. */
     @Test
     void leavesAloneTheWordsThatEndAPartOfAGoTemplate() {
-        String line = "docker inspect -f '{{range .Mounts}}{{.Source}}{{else}}none{{end}}' db";
+        String line = "docker inspect -f '{{range .Mounts}}{{.Source}}{{println}}{{else}}none{{end}}' db";
         Map<String, List<String>> values = Map.of("end", List.of("10 pm"));
 
         assertThat(FilledLine.of(line).fault()).isEmpty();
