@@ -39,7 +39,9 @@ class Process:
 
     def command(self, with_environment=False):
         text = " ".join(self.words) if self.words else "[%s]" % self.name
-        return text + (" " + " ".join(self.environment) if with_environment and self.environment else "")
+        text += " " + " ".join(self.environment) if with_environment and self.environment else ""
+        # as procps, one line for each process
+        return text.replace("\n", " ")
 
 
 class PretendedProcess:

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
  * One command line for a node.
  *
  * <p>The line is a script for {@code /bin/sh}. Build it with {@link CommandLine}, which quotes the arguments. It runs
- * with {@code LC_ALL=C}, without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes
- * to the node's power control instead of a shell.
+ * without a terminal, in the home directory of the login user. A {@link Kind#POWER} request goes to the node's power
+ * control instead of a shell.
  *
  * @param id names the command on its node and in the transcript: letters, digits, {@code .}, {@code _} and {@code -}.
  *     Stays the same when a step is repeated after a crash, so that an act starts once. Differs per round of a loop
@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  * @param deadline how long the command may take after it is sent. A read is then killed with all its processes. An act
  *     keeps running, and the caller collects its result by running the same command again. A power request may still
  *     take effect after the deadline
+ * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
  */
-public record Command(String id, String line, String input, Kind kind, Duration deadline) {
+public record Command(String id, String line, String input, Kind kind, Duration deadline, boolean hostLocale) {
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
 
@@ -65,6 +66,11 @@ public record Command(String id, String line, String input, Kind kind, Duration 
         }
     }
 
+    /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
+    public Command(String id, String line, String input, Kind kind, Duration deadline) {
+        this(id, line, input, kind, deadline, false);
+    }
+
     public static Command read(String id, String line, Duration deadline) {
         return new Command(id, line, "", Kind.READ, deadline);
     }
@@ -87,7 +93,17 @@ public record Command(String id, String line, String input, Kind kind, Duration 
 
     /** The same command, given this text on standard input. */
     public Command withInput(String text) {
-        return new Command(id, line, text, kind, deadline);
+        return new Command(id, line, text, kind, deadline, hostLocale);
+    }
+
+    /** The same command under another id. */
+    public Command withId(String otherId) {
+        return new Command(otherId, line, input, kind, deadline, hostLocale);
+    }
+
+    /** The same command in the node's own locale: for a line that a user wrote and whose output is not parsed. */
+    public Command inHostLocale() {
+        return new Command(id, line, input, kind, deadline, true);
     }
 
     /** Without the input, which may be a secret. */

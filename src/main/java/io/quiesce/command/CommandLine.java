@@ -32,7 +32,8 @@ public final class CommandLine {
 
     /**
      * Like {@link #of(String, String...)}, for a program that starts a daemon which must keep running. Replaces {@link
-     * #MARK} with another variable, so that {@link CommandRunner#stop} spares the daemon.
+     * #MARK} with another variable, so that {@link CommandRunner#stop} spares the daemon even
+     * while the rest of the command is still running.
      */
     public static String leavingDaemon(String program, String... arguments) {
         return "env -u " + MARK + " " + LEAVES + "=1 " + of(program, arguments);

@@ -33,10 +33,11 @@ public interface CommandRunner {
     void forget(Target target, String id);
 
     /**
-     * Ends all processes of the commands whose id begins with {@code idPrefix}, first with TERM and then with KILL.
-     * This includes processes that left their process group or session. It also includes daemons, unless {@link
-     * CommandLine#leavingDaemon} started them. A process that has both cleared its environment and outlived its parent
-     * cannot be found. If no process remains, the files of these commands are removed from the node.
+     * Ends the commands whose id begins with {@code idPrefix} and that are still running, first with TERM and then with
+     * KILL. This includes their processes that left the process group or session, unless {@link
+     * CommandLine#leavingDaemon} started them. What a finished command left running, such as a daemon, is spared. A
+     * process that has both cleared its environment and outlived its parent cannot be found. If no process remains, the
+     * files of all these commands are removed from the node.
      *
      * @return {@code Exited(0)} with the number of remaining processes as the last line of output, or the reason why
      *     the node could not be asked

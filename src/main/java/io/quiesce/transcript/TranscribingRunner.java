@@ -59,8 +59,7 @@ public final class TranscribingRunner implements CommandRunner {
         if (cancelled || Thread.currentThread().isInterrupted()) {
             return cancellation();
         }
-        Command named =
-                new Command(id(target, command), command.line(), command.input(), command.kind(), command.deadline());
+        Command named = command.withId(id(target, command));
         return sendWithLine(target, named, null, () -> wire.run(target, named));
     }
 

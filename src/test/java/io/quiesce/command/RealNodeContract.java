@@ -115,8 +115,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(left(runner().stop(node(), act.id()))).isZero();
 
-        assertThat(read("ps axww -o command= | awk '/ quiesce .quiesce/ && /" + act.id() + "/ && !/awk/'"))
-                .isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
+        assertThat(markedProcesses(act)).isEmpty();
         assertThat(kept()).doesNotContain(act.id());
     }
 
@@ -126,9 +125,13 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(runner().run(node(), act)).isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
 
-        assertThat(read("ps axeww -o command= | awk -v id=" + act.id() + " 'index($0, \"QUIESCE\" \"_COMMAND=\" id)'"))
-                .isEqualTo(new Exited(0, Output.EMPTY, Output.EMPTY));
+        assertThat(markedProcesses(act)).isEmpty();
         runner().stop(node(), act.id());
+    }
+
+    private List<String> markedProcesses(Command command) {
+        String line = "ps axeww -o command= | awk -v id=ID 'index($0 \" \", \"QUIESCE\" \"_COMMAND=\" id \" \")'";
+        return ((Exited) read(line.replace("ID", command.id()))).out().lines();
     }
 
     private static String flood() {
@@ -186,6 +189,35 @@ public abstract class RealNodeContract extends CommandRunnerContract {
                             assertThat(lines.get(0)).isEqualTo("C");
                             assertThat(lines.get(1)).endsWith(":/usr/sbin:/sbin:/usr/local/sbin");
                         }));
+    }
+
+    @Test
+    final void aUsersLineGetsTheLocaleOfTheHostAndNoScriptOfOurs() {
+        String line = "printenv | grep -E '^(LC_ALL=C$|QUIESCE_(SH|ARGS|LINE|LEADER)=)'";
+        Command parsed = Command.act(newId(), line, PATIENT);
+        Command users = Command.act(newId(), line, PATIENT).inHostLocale();
+        Exited none = new Exited(1, Output.EMPTY, Output.EMPTY);
+
+        assertThat(runner().run(node(), parsed)).isEqualTo(printed("LC_ALL=C\n"));
+        assertThat(runner().run(node(), users)).isEqualTo(none);
+        assertThat(runner().run(node(), Command.read(newId(), line, PATIENT).inHostLocale()))
+                .isEqualTo(none);
+        runner().stop(node(), parsed.id());
+        runner().stop(node(), users.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"pgrep -f NAME; exit $?", "ps axww | grep NAME | grep -v grep"})
+    final void aSearchForProcessesFindsNeitherItsOwnLineNorItsId(String search) {
+        String name = "worker-" + System.nanoTime();
+        String line = search.replace("NAME", name);
+        Command act = Command.act(newId() + name, line, PATIENT);
+        Exited none = new Exited(1, Output.EMPTY, Output.EMPTY);
+
+        assertThat(runner().run(node(), Command.read(newId() + name, line, PATIENT)))
+                .isEqualTo(none);
+        assertThat(runner().run(node(), act)).isEqualTo(none);
+        runner().stop(node(), act.id());
     }
 
     @Test
@@ -369,9 +401,9 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     final void stopEndsAllActsOfAPrefixAndRemovesWhatTheyKept() throws Exception {
         String run = newId();
         Command one = Command.act(run + ".1", "trap '' TERM; while :; do sleep 0.3; done", Duration.ofMillis(200));
-        Command two = Command.act(run + ".2", "setsid sleep 43.555 & exit 0", PATIENT);
+        Command two = Command.act(run + ".2", "setsid sleep 43.555 & wait", Duration.ofMillis(200));
         assertThat(runner().run(node(), one)).isInstanceOf(TimedOut.class);
-        assertThat(runner().run(node(), two)).isInstanceOf(Exited.class);
+        assertThat(runner().run(node(), two)).isInstanceOf(TimedOut.class);
 
         assertThat(left(runner().stop(node(), run))).isZero();
 
@@ -383,10 +415,11 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     @ValueSource(
             strings = {
                 "(trap '' TERM; sleep 45.111) & wait",
-                "setsid sleep 45.111 & exit 0",
-                "trap '' TERM; setsid sleep 45.111 & exit 0",
-                "(setsid sh -c 'sleep 45.111 & exit 0' &) ; exit 0",
-                "trap '' TERM; (setsid sh -c '(sleep 45.111 &) ; exit 0' &) ; exit 0",
+                "setsid sleep 45.111 & sleep 46",
+                "trap '' TERM; setsid sleep 45.111 & sleep 46",
+                "(setsid sh -c 'sleep 45.111 & exit 0' &) ; exec sleep 46",
+                "trap '' TERM; (setsid sh -c '(sleep 45.111 &) ; exit 0' &) ; sleep 46",
+                "kill -KILL $PPID; sleep 45.111",
                 "env -i PATH=\"$PATH\" sleep 45.111",
                 "trap '' TERM; env -i PATH=\"$PATH\" setsid sleep 45.111 & wait",
                 "env -i PATH=\"$PATH\" sh -c \"trap '' TERM; sleep 45.111; sleep 45.111\""
@@ -400,6 +433,26 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(processes("45.111")).isEqualTo(Output.EMPTY);
         assertThat(kept()).doesNotContain(act.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"nohup sleep TIME >&- 2>&- &", "setsid sleep TIME &", "sleep TIME &", "(sleep TIME; true) &"})
+    final void stopSparesWhatAFinishedCommandLeftRunning(String start) throws Exception {
+        String run = newId();
+        String seconds = "25." + Math.abs(start.hashCode());
+        String line = start.replace("TIME", seconds);
+        Output both = Output.of(("sleep " + seconds + "\n").repeat(2));
+        runner().run(node(), Command.act(run + ".1", line, PATIENT));
+        runner().run(node(), Command.read(run + ".2", line, PATIENT));
+        runner().run(node(), Command.act(run + ".10", "sleep 48.888", Duration.ofMillis(200)));
+        await().atMost(10, SECONDS).until(() -> processes(seconds).equals(both));
+
+        assertThat(left(runner().stop(node(), run))).isZero();
+
+        assertThat(processes(seconds)).isEqualTo(both);
+        assertThat(processes("48.888")).isEqualTo(Output.EMPTY);
+        assertThat(kept()).noneMatch(name -> name.startsWith(run));
     }
 
     @Test

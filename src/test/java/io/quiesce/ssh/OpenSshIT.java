@@ -51,6 +51,7 @@ class OpenSshIT {
 
     private static final Duration PATIENT = Duration.ofSeconds(20);
     private static final int CAP_BYTES = 64 * 1024;
+    private static final Exited NO_MATCH = new Exited(1, Output.EMPTY, Output.EMPTY);
 
     @TempDir
     private static Path directory;
@@ -101,6 +102,9 @@ class OpenSshIT {
         Command act = Command.act("act." + System.nanoTime(), print, PATIENT);
 
         assertThat(read(account, print)).isEqualTo(all);
+        assertThat(read(account, "pgrep -f no-such-worker; exit $?")).isEqualTo(NO_MATCH);
+        assertThat(run(account, Command.act(act.id() + ".pkill", "pkill -0 -f no-such-worker; exit $?", PATIENT)))
+                .isEqualTo(NO_MATCH);
         assertThat(read(account, "echo odd >&2; exit 3")).isEqualTo(new Exited(3, Output.EMPTY, Output.of("odd\n")));
         assertThat(run(
                         account,

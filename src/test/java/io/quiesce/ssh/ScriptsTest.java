@@ -94,8 +94,41 @@ class ScriptsTest {
         Process stop = start(Scripts.stop("one", true, false));
         assertThat(output(stop)).isEmpty();
         assertThat(stop.waitFor()).isEqualTo(1);
+        assertThat(start(Scripts.stop("on", false, false)).waitFor()).isEqualTo(1);
         assertThat(output(start(launch("true", Duration.ofMillis(10)))))
                 .isEqualTo("quiesce attached\nquiesce running\n");
+    }
+
+    @Test
+    void theOutputOfADaemonIsDiscardedOnceItsFileIsDeleted() throws Exception {
+        String daemon = "(echo chatter; until [ -e end ]; do sleep 0.1; done) & echo $! > daemon.pid";
+        assertThat(output(start(launch(daemon, Duration.ofMinutes(1))))).contains("quiesce exited 0");
+        Path out = Path.of("/proc", Files.readString(home.resolve("daemon.pid")).strip(), "fd/1");
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(out) > 0);
+
+            output(start(Scripts.remove(List.of("one"), false)));
+
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.size(out) == 0);
+        } finally {
+            Files.createFile(home.resolve("end"));
+            await().atMost(Duration.ofMinutes(1)).until(() -> !Files.exists(out));
+        }
+    }
+
+    /** Released versions gave the leader its directory as an argument, and set no other variable than the mark. */
+    @Test
+    void anActOfAReleasedVersionIsAttachedAndStopped() throws Exception {
+        Path directory = Files.createDirectories(home.resolve(".quiesce/one"));
+        Process leader =
+                start("exec env QUIESCE_COMMAND=one sh -c 'echo $$ > $1/pid; sleep 60; :' quiesce .quiesce/one");
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> directory.resolve("pid").toFile().length() > 0);
+
+        assertThat(output(start(launch("true", Duration.ofMillis(10)))))
+                .isEqualTo("quiesce attached\nquiesce running\n");
+        assertThat(output(start(Scripts.stop("one", false, false)))).isEqualTo("0\n");
+        assertThat(leader.waitFor()).isEqualTo(143);
     }
 
     private static String launch(String line, Duration patience) {
