@@ -95,6 +95,8 @@ public final class PowerControls {
         return clients.computeIfAbsent(certificate, file -> {
             HttpClient.Builder builder = HttpClient.newBuilder()
                     .connectTimeout(connect)
+                    // a proxy set for the JVM, for example by -Dhttps.proxyHost, must not carry traffic to BMCs
+                    .proxy(HttpClient.Builder.NO_PROXY)
                     // controllers speak HTTP/1.1, and an offer of HTTP/2 confuses some
                     .version(HttpClient.Version.HTTP_1_1)
                     // RedfishService checks redirects itself, so that the password never goes to another host
