@@ -89,7 +89,7 @@ class ArchitectureTest {
                         "it is the vocabulary that everybody speaks, so whatever it knew everybody would know"),
                 new Knowledge(
                         "inventory",
-                        List.of(),
+                        List.of("command"),
                         List.of("org.yaml.snakeyaml.."),
                         "what exists does not depend on how it is reached; it reads its file itself to name line and path"),
                 new Knowledge(
@@ -126,6 +126,7 @@ class ArchitectureTest {
                         "transcript",
                         List.of("command", "plan"),
                         List.of(
+                                JACKSON,
                                 "org.flywaydb.core.api..",
                                 // the words of commands are read on a thread that starts and ends with the application
                                 "org.slf4j..",
@@ -240,10 +241,22 @@ class ArchitectureTest {
                         "it tells what others know of a run, and does nothing to it"),
                 new Knowledge(
                         "advance",
-                        List.of("inventory", "lease", "notices", "plan", "runbooks", "steps", "transcript", "work"),
+                        List.of(
+                                "command",
+                                "inventory",
+                                "lease",
+                                "notices",
+                                "plan",
+                                "power",
+                                "runbooks",
+                                "steps",
+                                "transcript",
+                                "work"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.slf4j..",
+                                "org.springframework.beans..",
+                                "org.springframework.dao..",
                                 "org.springframework.jdbc..",
                                 "org.springframework.scheduling..",
                                 "org.springframework.stereotype..",
@@ -419,7 +432,7 @@ class ArchitectureTest {
                 if (SENTENCE.matcher(Files.readString(source)).find()) {
                     assertThat(source.getFileName().toString())
                             .as("who reads sentences that earlier releases wrote")
-                            .isIn("Retried.java", "ConfirmedForce.java");
+                            .isIn("Retried.java", "ReleasedDecisions.java");
                 }
             }
         }

@@ -27,7 +27,7 @@ final class AnswerInAdvance {
 
     private static final Logger log = LoggerFactory.getLogger(AnswerInAdvance.class);
 
-    private static final String APPROVE_PLAN = "Task_ApprovePlan";
+    static final String APPROVE_PLAN = "Task_ApprovePlan";
 
     private final PowerFailureRuns runs;
     private final Leases leases;
@@ -109,7 +109,7 @@ final class AnswerInAdvance {
             runs.take(question);
             refusal.ifPresent(why -> transcript.note(question.run(), "The plan is not approved in advance. " + why));
             alarm.raise(
-                    question.task() + "-" + question.reported().getEpochSecond(),
+                    question.task() + "-" + question.reported().toEpochMilli(),
                     question.run(),
                     lease.cluster(),
                     "The power fails, and the shutdown needs an answer: " + sentence,

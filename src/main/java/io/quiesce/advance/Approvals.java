@@ -10,7 +10,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.jdbc.support.KeyHolder;
@@ -31,7 +30,7 @@ public final class Approvals {
         this.clock = clock;
     }
 
-    /** @return the number of the request */
+    /** Stores a request, and returns its number. */
     long ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
         KeyHolder no = new GeneratedKeyHolder();
         jdbc.sql(
@@ -130,14 +129,9 @@ public final class Approvals {
                 row.getString("asked_by"),
                 row.getObject("asked_at", OffsetDateTime.class).toInstant(),
                 row.getString("approved_by"),
-                moment(row, "approved_at"),
+                PowerFailureRows.instantOrNull(row, "approved_at"),
                 row.getString("withdrawn_by"),
-                moment(row, "withdrawn_at"));
-    }
-
-    private static @Nullable Instant moment(ResultSet row, String column) throws SQLException {
-        OffsetDateTime at = row.getObject(column, OffsetDateTime.class);
-        return at == null ? null : at.toInstant();
+                PowerFailureRows.instantOrNull(row, "withdrawn_at"));
     }
 
     private static OffsetDateTime time(Instant moment) {

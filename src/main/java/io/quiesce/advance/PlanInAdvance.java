@@ -29,7 +29,7 @@ final class PlanInAdvance {
     private static final Logger log = LoggerFactory.getLogger(PlanInAdvance.class);
 
     /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
-    private static final Duration FRESH = Duration.ofMinutes(30);
+    static final Duration FRESH = Duration.ofMinutes(30);
 
     private final PowerFailureRuns runs;
     private final Approvals approvals;

@@ -32,21 +32,30 @@ final class PowerAlarms {
     }
 
     void shutdownIsOnItsWay(String run, String cluster) {
-        String id = run + "-" + Instant.now(clock).getEpochSecond();
+        String id = run + "-" + Instant.now(clock).toEpochMilli();
         alarm.raise(id, run, cluster, "The power fails, and a shutdown is on its way", "");
     }
 
-    /** The same report within the same clock hour raises no second alarm. */
-    void shutdownCannotBegin(String cluster, String person, String why) {
-        String subject = cluster + why + Instant.now(clock).truncatedTo(ChronoUnit.HOURS);
-        UUID id = UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8));
-        boolean isNews = alarm.raise(id.toString(), "", cluster, "The power fails, and the shutdown cannot begin", why);
-        if (isNews) {
-            attempts.keep(Optional.empty(), person, (cluster + ": the shutdown cannot begin. " + why).strip());
+    void shutdownCannotBegin(PowerReport report, String why) {
+        String cluster = report.cluster();
+        if (alarm.raise(hourlyKey(report, why), "", cluster, "The power fails, and the shutdown cannot begin", why)) {
+            attempts.keep(Optional.empty(), report.person(), (cluster + ": the shutdown cannot begin. " + why).strip());
         }
     }
 
-    void powerIsBack(String run, String cluster) {
-        alarm.raise(run + "-back-" + Instant.now(clock).getEpochSecond(), run, cluster, "The power is back", GOES_ON);
+    /** Opens no alarm, since the failure is over or in a person's hands. */
+    void reportIsIgnored(PowerReport report, String run, String why) {
+        alarm.inform(hourlyKey(report, why), run, report.cluster(), "A report of a power failure was ignored", why);
+    }
+
+    /** During one failure, the same message is sent once per clock hour. */
+    private String hourlyKey(PowerReport report, String why) {
+        String subject =
+                report.cluster() + report.failedAt() + why + Instant.now(clock).truncatedTo(ChronoUnit.HOURS);
+        return UUID.nameUUIDFromBytes(subject.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    void powerIsBack(String cluster, boolean isShuttingDown) {
+        alarm.resolve(cluster, "The power is back", isShuttingDown ? GOES_ON : "");
     }
 }

@@ -1,14 +1,16 @@
 package io.quiesce.advance;
 
+import io.quiesce.notices.AutomaticAnswers;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -17,10 +19,18 @@ import org.springframework.stereotype.Component;
  * the caller's transaction.
  */
 @Component
-final class PowerFailureRuns {
+final class PowerFailureRuns implements AutomaticAnswers {
 
-    /** Older reports are ignored, because no backup battery lasts this long. */
-    private static final Duration LONGEST_FAILURE = Duration.ofHours(6);
+    private static final String OPEN_QUESTIONS =
+            """
+            select r.*, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
+            from ACT_RU_TASK T
+            join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
+            join power_failure_run r on r.root_id = E.ROOT_PROC_INST_ID_
+            where r.reported_at > ? and %s
+            order by T.CREATE_TIME_, T.ID_""";
+
+    private static final String IS_HANDLED = "exists (select 1 from power_failure_question q where q.task_id = T.ID_)";
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -53,13 +63,42 @@ final class PowerFailureRuns {
         }
     }
 
-    /** Records that the power is back. Returns false if the run has no ongoing power failure. */
-    boolean back(String run, String person) {
-        // first the update: it waits for an engine that is taking a question just now
-        String sql = "update power_failure_run set reported_by = ?, back_at = ? where root_id = ? and back_at is null";
-        int changed = jdbc.sql(sql).params(person, now(), run).update();
-        reopenQuestions(run);
-        return changed > 0;
+    /** Hands a run's power failure on to the run that replaces it. This is no new report, so its times stay. */
+    void replace(String run, String replacement) {
+        jdbc.sql(
+                        """
+                        insert into power_failure_run
+                            (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
+                        select cast(? as varchar(64)), cluster, begun_by_it, reported_by, failed_at, reported_at,
+                            replaced_runs + 1
+                        from power_failure_run where root_id = ?""")
+                .params(replacement, run)
+                .update();
+    }
+
+    /** Waits for an engine that is answering a question of this run, and keeps others out until the transaction ends. */
+    void lock(String run) {
+        jdbc.sql("select root_id from power_failure_run where root_id = ? for update")
+                .param(run)
+                .query(String.class)
+                .list();
+    }
+
+    /** Records that the cluster's power is back. Returns the runs, active or not, for which it was still out. */
+    List<String> back(String cluster, String person) {
+        // the lock waits for an engine that is taking a question just now
+        List<String> affected = jdbc.sql(
+                        "select root_id from power_failure_run where cluster = ? and back_at is null for update")
+                .param(cluster)
+                .query(String.class)
+                .list();
+        for (String run : affected) {
+            jdbc.sql("update power_failure_run set reported_by = ?, back_at = ? where root_id = ?")
+                    .params(person, now(), run)
+                    .update();
+            reopenQuestions(run);
+        }
+        return affected;
     }
 
     private void reopenQuestions(String run) {
@@ -68,36 +107,50 @@ final class PowerFailureRuns {
                 .update();
     }
 
-    /** Returns the latest run that a power failure started on this cluster; empty once the power is back. */
-    Optional<String> latest(String cluster) {
+    /** Returns the cluster's latest run for which a power failure was reported. */
+    Optional<PowerFailureRun> latest(String cluster) {
         return jdbc.sql(
                         """
-                        select root_id from power_failure_run
-                        where cluster = ? and begun_by_it and back_at is null and reported_at > ?
-                        order by reported_at desc fetch first 1 rows only""")
-                .params(cluster, now().minus(LONGEST_FAILURE))
-                .query(String.class)
+                        select * from power_failure_run where cluster = ?
+                        order by reported_at desc, replaced_runs desc fetch first 1 rows only""")
+                .param(cluster)
+                .query((row, index) -> new PowerFailureRun(
+                        row.getString("root_id"),
+                        row.getObject("reported_at", OffsetDateTime.class).toInstant(),
+                        PowerFailureRows.instantOrNull(row, "back_at")))
                 .optional();
     }
 
     /** Returns the open questions that no engine has handled yet, oldest first. */
     List<PowerFailureQuestion> questions() {
-        return jdbc.sql(
-                        """
-                        select r.*, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
-                        from ACT_RU_TASK T
-                        join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
-                        join power_failure_run r on r.root_id = E.ROOT_PROC_INST_ID_
-                        where r.reported_at > ?
-                          and not exists (select 1 from power_failure_question q where q.task_id = T.ID_)
-                        order by T.CREATE_TIME_, T.ID_""")
-                .param(now().minus(LONGEST_FAILURE))
+        return openQuestions("not " + IS_HANDLED, now().minus(PowerFailure.MAX_SILENCE));
+    }
+
+    @Override
+    public Set<String> pendingTasks() {
+        return questions().stream().map(PowerFailureQuestion::task).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the plans that were left to people and that nobody has claimed, while the power is still out. Leaves out
+     * runs that a person started, and runs that have replaced {@code maxReplacements} others.
+     */
+    List<PowerFailureQuestion> unansweredPlans(Instant reportedSince, int maxReplacements) {
+        String condition = IS_HANDLED
+                + " and T.TASK_DEF_KEY_ = ? and T.ASSIGNEE_ is null"
+                + " and r.begun_by_it and r.back_at is null and r.replaced_runs < ?";
+        return openQuestions(
+                condition, reportedSince.atOffset(ZoneOffset.UTC), AnswerInAdvance.APPROVE_PLAN, maxReplacements);
+    }
+
+    private List<PowerFailureQuestion> openQuestions(String condition, Object... values) {
+        return jdbc.sql(OPEN_QUESTIONS.formatted(condition))
+                .params(values)
                 .query((row, index) -> question(row, row.getString("task"), row.getString("name")))
                 .list();
     }
 
     private static PowerFailureQuestion question(ResultSet row, String task, String name) throws SQLException {
-        OffsetDateTime back = row.getObject("back_at", OffsetDateTime.class);
         return new PowerFailureQuestion(
                 row.getString("root_id"),
                 task,
@@ -106,7 +159,7 @@ final class PowerFailureRuns {
                 row.getString("reported_by"),
                 row.getObject("failed_at", OffsetDateTime.class).toInstant(),
                 row.getObject("reported_at", OffsetDateTime.class).toInstant(),
-                back == null ? null : back.toInstant());
+                PowerFailureRows.instantOrNull(row, "back_at"));
     }
 
     /**

@@ -6,7 +6,7 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.FurtherFields;
 import io.quiesce.runbooks.rules.Originals;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.Decisions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +21,12 @@ final class ShutdownRuns {
     /** A short drain limit, so that people learn early why a shutdown is slow. Reaching the limit forces nothing. */
     private static final String ASK_AFTER = "PT5M";
 
-    private static final int LAST_DECISIONS = 20;
-
     private final Inventory inventory;
     private final Originals runbooks;
     private final FurtherFields further;
     private final Approvals approvals;
     private final Leases leases;
-    private final Transcript transcript;
+    private final Decisions decisions;
     private final RuntimeService runtime;
 
     ShutdownRuns(
@@ -37,14 +35,14 @@ final class ShutdownRuns {
             FurtherFields further,
             Approvals approvals,
             Leases leases,
-            Transcript transcript,
+            Decisions decisions,
             RuntimeService runtime) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
         this.approvals = approvals;
         this.leases = leases;
-        this.transcript = transcript;
+        this.decisions = decisions;
         this.runtime = runtime;
     }
 
@@ -70,8 +68,12 @@ final class ShutdownRuns {
     }
 
     boolean isAborted(String run) {
-        return transcript.lastDecisions(run, LAST_DECISIONS).stream()
-                .anyMatch(decision -> decision.choice().equals("abort"));
+        return decisions.latest(run, decision -> decision.is("abort")).isPresent();
+    }
+
+    /** Whether a shutdown that started now would power the backend nodes off too. */
+    boolean includesBackend(String cluster) {
+        return approvals.of(cluster).stream().anyMatch(Approval::backend);
     }
 
     /** Returns the id of the new run. */
@@ -80,7 +82,7 @@ final class ShutdownRuns {
         variables.put("cluster", cluster);
         variables.put("reason", "The power fails, as %s reported.".formatted(person));
         variables.put("drainLimit", ASK_AFTER);
-        if (approvals.of(cluster).stream().anyMatch(Approval::backend)) {
+        if (includesBackend(cluster)) {
             variables.put("powerOffBackend", true);
         }
         String runbook = runbook(inventory.require(cluster));

@@ -1,5 +1,7 @@
 package io.quiesce.notices;
 
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -10,31 +12,28 @@ final class Courier {
     private final Receivers receivers;
     private final Mails mails;
     private final NoticeSettings settings;
+    private final Clock clock;
 
-    Courier(Receivers receivers, Mails mails, NoticeSettings settings) {
+    Courier(Receivers receivers, Mails mails, NoticeSettings settings, Clock clock) {
         this.receivers = receivers;
         this.mails = mails;
         this.settings = settings;
+        this.clock = clock;
     }
 
     /**
      * Sends one message now, on the caller's thread.
      *
-     * @return the mail addresses in brackets, for the transcript; empty for a webhook, whose address is secret
+     * @param onlyTo limits a mail to these addresses; empty for all addresses of the route
      */
-    String send(NoticeRoute route, Notice notice, String id) throws NotDelivered {
-        if (route.channel() == NoticeChannel.WEBHOOK) {
-            Webhook webhook =
-                    receivers.webhook(route).orElseThrow(() -> new NotDelivered("no webhook is set for them any more"));
-            webhook.post(webhook.form().body(notice), settings.answerWithin());
-            return "";
+    Receipt send(NoticeRoute route, Notice notice, String id, List<String> onlyTo) throws NotDelivered {
+        if (route.channel() == NoticeChannel.MAIL) {
+            return mails.send(notice, onlyTo.isEmpty() ? receivers.mail(route.groups()) : onlyTo, id);
         }
-        List<String> addresses = receivers.mail(route.groups());
-        List<String> refused = mails.send(notice, addresses, id);
-        String taken = String.join(
-                ", ", addresses.stream().filter(each -> !refused.contains(each)).toList());
-        return refused.isEmpty()
-                ? " (%s)".formatted(taken)
-                : " (%s; the mail server refused %s)".formatted(taken, String.join(", ", refused));
+        receivers
+                .webhook(route)
+                .orElseThrow(() -> new NotDelivered("no webhook is set for them any more"))
+                .post(notice, Instant.now(clock), settings.answerWithin());
+        return Receipt.OF_WEBHOOK;
     }
 }

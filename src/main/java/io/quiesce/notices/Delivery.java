@@ -50,6 +50,9 @@ final class Delivery implements DisposableBean {
     /** The receivers to which a thread is sending. An empty value stands for the mail server. */
     private final Set<Optional<Webhook>> busy = ConcurrentHashMap.newKeySet();
 
+    /** The time before which a receiver wants no message, according to its {@code Retry-After}. */
+    private final Map<Optional<Webhook>, Instant> pausedUntil = new ConcurrentHashMap<>();
+
     private volatile boolean ready;
     private boolean requeuedAfterStart;
 
@@ -100,13 +103,16 @@ final class Delivery implements DisposableBean {
     }
 
     private void sendUnlessBusy(Optional<Webhook> receiver, List<QueuedNotice> notices) {
-        if (!busy.add(receiver)) {
+        if (Instant.now(clock).isBefore(pausedUntil.getOrDefault(receiver, Instant.MIN)) || !busy.add(receiver)) {
             return;
         }
         try {
             threads.execute(() -> {
                 try {
-                    tries.deliver(notices);
+                    Duration pause = tries.deliver(notices);
+                    if (!pause.isZero()) {
+                        pausedUntil.put(receiver, Instant.now(clock).plus(pause));
+                    }
                 } finally {
                     busy.remove(receiver);
                 }

@@ -6,6 +6,7 @@ import io.quiesce.work.WorkSettings;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,52 +46,63 @@ final class DeliveryTries {
         this.clock = clock;
     }
 
-    /** Sends in order until one notice fails. The rest would fail too, and wait for the next poll. */
-    void deliver(List<QueuedNotice> notices) {
+    /**
+     * Sends in order until one notice fails. The rest would fail too, and wait for the next poll.
+     *
+     * @return how long the server asked to be left alone; zero if it did not ask
+     */
+    Duration deliver(List<QueuedNotice> notices) {
         try {
             for (QueuedNotice queued : notices) {
-                if (rows.claim(queued, engine) && !deliver(queued)) {
-                    return;
+                try {
+                    deliver(queued);
+                } catch (NotDelivered e) {
+                    transaction.executeWithoutResult(status -> recordFailure(queued, e.reason(), e.retryAfter()));
+                    return e.retryAfter();
                 }
             }
         } catch (RuntimeException e) {
             log.warn("what became of a notice could not be kept: {}", e.toString());
         }
+        return Duration.ZERO;
     }
 
-    private boolean deliver(QueuedNotice queued) {
-        String sentence = Wording.withFullStop(Wording.sentence(queued.notice()));
-        try {
-            String to = courier.send(
-                    queued.route(),
-                    queued.notice(),
-                    "notice-%d-%s".formatted(queued.no(), queued.notice().subject()));
-            transaction.executeWithoutResult(status -> {
-                if (rows.markSent(queued, engine)) {
-                    note(queued, "Told %s%s: %s".formatted(queued.route(), to, sentence));
-                }
-            });
-            return true;
-        } catch (NotDelivered e) {
-            recordFailure(queued, sentence, e.reason());
-            return false;
+    private void deliver(QueuedNotice queued) throws NotDelivered {
+        if (rows.claim(queued, engine)) {
+            String id = "notice-%d-%s".formatted(queued.no(), queued.notice().subject());
+            Receipt receipt = courier.send(queued.route(), queued.notice(), id, queued.deferredTo());
+            transaction.executeWithoutResult(status -> recordReceipt(queued, receipt));
         }
     }
 
-    private void recordFailure(QueuedNotice queued, String sentence, String why) {
+    private void recordReceipt(QueuedNotice queued, Receipt receipt) {
+        boolean isComplete = receipt.deferred().isEmpty();
+        if (isComplete ? rows.markSent(queued, engine) : rows.deferTo(queued, engine, receipt.deferred())) {
+            note(queued, "Told %s%s: %s".formatted(queued.route(), receipt.addresses(), sentence(queued)));
+        }
+        if (!isComplete) {
+            recordFailure(queued, receipt.deferral(), Duration.ZERO);
+        }
+    }
+
+    private void recordFailure(QueuedNotice queued, String why, Duration retryAfter) {
         int tries = queued.tries() + 1;
         List<Duration> pauses = settings.backOff();
         // the last pause of the list repeats
-        Duration pause = pauses.get(Math.min(tries, pauses.size()) - 1);
+        Duration pause = Collections.max(List.of(pauses.get(Math.min(tries, pauses.size()) - 1), retryAfter));
         log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
-        transaction.executeWithoutResult(status -> {
-            if (tries >= MOST_TRIES) {
-                rows.giveUp(queued, engine);
-            } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
-                return;
-            }
-            note(queued, "Could not tell %s: %s Try %d failed: %s.".formatted(queued.route(), sentence, tries, why));
-        });
+        if (tries >= MOST_TRIES) {
+            rows.giveUp(queued, engine);
+        } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
+            return;
+        }
+        note(
+                queued,
+                "Could not tell %s: %s Try %d failed: %s.".formatted(queued.route(), sentence(queued), tries, why));
+    }
+
+    private static String sentence(QueuedNotice queued) {
+        return Wording.withFullStop(Wording.sentence(queued.notice()));
     }
 
     /** Adds a note to the run's transcript. Some notices, such as alarms, may have no run. */

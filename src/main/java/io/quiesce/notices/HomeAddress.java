@@ -47,7 +47,7 @@ public final class HomeAddress {
         return isSet() ? address + "/" + page : "";
     }
 
-    private static boolean isBare(URI uri) {
+    static boolean isBare(URI uri) {
         return uri.getRawQuery() == null && uri.getRawFragment() == null && uri.getRawUserInfo() == null;
     }
 

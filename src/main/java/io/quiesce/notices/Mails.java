@@ -1,15 +1,16 @@
 package io.quiesce.notices;
 
+import jakarta.mail.Address;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.internet.MimeMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.mail.MailException;
 import org.springframework.mail.MailSendException;
@@ -50,19 +51,18 @@ final class Mails {
      * Sends one mail to all of these addresses.
      *
      * @param id stays the same when the mail is sent again, so that a mailbox can drop the duplicate
-     * @return the addresses that the server refused while it accepted others
      * @throws NotDelivered if the server accepted the mail for none of the addresses
      */
-    List<String> send(Notice notice, List<String> to, String id) throws NotDelivered {
+    Receipt send(Notice notice, List<String> to, String id) throws NotDelivered {
         JavaMailSender sender = server.getIfAvailable();
         if (sender == null || to.isEmpty()) {
             throw new NotDelivered("no mail server or no address is set");
         }
         try {
             sender.send(mail(notice, to, id, sender.createMimeMessage()));
-            return List.of();
+            return new Receipt(to, List.of(), List.of());
         } catch (MailSendException e) {
-            return refusedAddresses(e);
+            return partialReceipt(e);
         } catch (MailException | MessagingException e) {
             throw new NotDelivered(rootMessage(e));
         }
@@ -85,19 +85,25 @@ final class Mails {
         return "%s\n\n%s%s\n".formatted(Wording.withFullStop(Wording.sentence(notice)), Wording.lines(notice), link);
     }
 
-    private static List<String> refusedAddresses(MailSendException problem) throws NotDelivered {
+    private static Receipt partialReceipt(MailSendException problem) throws NotDelivered {
         for (Exception each : problem.getMessageExceptions()) {
             if (each instanceof SendFailedException partly
-                    && partly.getValidSentAddresses() != null
-                    && partly.getValidSentAddresses().length > 0) {
-                return Stream.of(partly.getInvalidAddresses(), partly.getValidUnsentAddresses())
-                        .filter(Objects::nonNull)
-                        .flatMap(Arrays::stream)
-                        .map(Object::toString)
-                        .toList();
+                    && !texts(partly.getValidSentAddresses()).isEmpty()) {
+                // Jakarta Mail counts an address as invalid after a 5xx reply, and as valid but unsent after a 4xx
+                return new Receipt(
+                        texts(partly.getValidSentAddresses()),
+                        texts(partly.getInvalidAddresses()),
+                        texts(partly.getValidUnsentAddresses()));
             }
         }
         throw new NotDelivered(rootMessage(problem));
+    }
+
+    private static List<String> texts(Address @Nullable [] addresses) {
+        return Stream.ofNullable(addresses)
+                .flatMap(Arrays::stream)
+                .map(Address::toString)
+                .toList();
     }
 
     /** Returns the message of the root cause, which holds the server's own reply. */

@@ -2,8 +2,11 @@ package io.quiesce.notices;
 
 import io.quiesce.notices.MatterNotices.Addressed;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -11,10 +14,15 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 final class Matters {
 
+    /** People are told of a question after this time even if the automatic answer is still undecided. */
+    private static final Duration MAX_HOLD = Duration.ofMinutes(1);
+
     private final MatterRows rows;
     private final NoticeRows notices;
     private final MatterNotices drafts;
     private final Outbox outbox;
+    private final Alarm alarm;
+    private final AutomaticAnswers automaticAnswers;
     private final NoticeSettings settings;
     private final TransactionTemplate transaction;
     private final Clock clock;
@@ -24,6 +32,8 @@ final class Matters {
             NoticeRows notices,
             MatterNotices drafts,
             Outbox outbox,
+            Alarm alarm,
+            AutomaticAnswers automaticAnswers,
             NoticeSettings settings,
             TransactionTemplate transaction,
             Clock clock) {
@@ -31,6 +41,8 @@ final class Matters {
         this.notices = notices;
         this.drafts = drafts;
         this.outbox = outbox;
+        this.alarm = alarm;
+        this.automaticAnswers = automaticAnswers;
         this.settings = settings;
         this.transaction = transaction;
         this.clock = clock;
@@ -41,11 +53,22 @@ final class Matters {
         Instant now = Instant.now(clock);
         rows.recordNew(now);
         rows.gone().forEach(matter -> transaction.executeWithoutResult(status -> close(matter, ending(matter), now)));
-        rows.due(now).forEach(matter -> {
+        transaction.executeWithoutResult(status -> alarm.resolveEnded());
+        due(now).forEach(matter -> {
             // Build the notice before the transaction, because an unreadable form would cause a rollback.
             Optional<Addressed> addressed = drafts.about(matter, now);
             transaction.executeWithoutResult(status -> tell(matter, addressed, now));
         });
+    }
+
+    /** Holds back questions that may need no person. Reads those second, so that a new question cannot slip through. */
+    private List<Matter> due(Instant now) {
+        List<Matter> due = rows.due(now);
+        Set<String> pending = due.isEmpty() ? Set.of() : automaticAnswers.pendingTasks();
+        return due.stream()
+                .filter(matter -> !pending.contains(matter.subject())
+                        || now.isAfter(matter.since().plus(MAX_HOLD)))
+                .toList();
     }
 
     private void tell(Matter matter, Optional<Addressed> news, Instant now) {

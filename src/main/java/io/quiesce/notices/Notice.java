@@ -78,6 +78,28 @@ record Notice(
                 kind, FIRST, run, key, cluster, "", "", what, "", detail, List.of(), "", now, now, link, "", "");
     }
 
+    /** Returns a copy that continues an earlier notice, which had this subject and start. */
+    Notice following(String firstSubject, Instant firstSince, NoticeStage next) {
+        return new Notice(
+                kind,
+                next,
+                run,
+                firstSubject,
+                cluster,
+                node,
+                runbook,
+                what,
+                question,
+                detail,
+                mayAnswer,
+                takenBy,
+                firstSince,
+                at,
+                link,
+                startedBy,
+                reason);
+    }
+
     /** Returns a copy that says that the matter is over. */
     Notice allClear(String how, Instant now) {
         return new Notice(

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +22,8 @@ final class NoticeRows {
             """
             case when stage <> 'OVER' and exists (
                 select 1 from matter m
-                where m.no = notice.matter_no and m.over_at is not null and m.kind not in ('END', 'ALARM', 'MESSAGE'))
+                where m.no = notice.matter_no and m.over_at is not null
+                  and (m.kind not in ('END', 'ALARM', 'MESSAGE') or (m.topic is not null and notice.way = 'WEBHOOK')))
             then 'DROPPED' else 'WAITING' end""";
 
     private final JdbcClient jdbc;
@@ -30,8 +32,12 @@ final class NoticeRows {
         this.jdbc = jdbc;
     }
 
-    /** A message that waits to be sent. */
-    record QueuedNotice(long no, NoticeRoute route, Notice notice, int tries) {}
+    /**
+     * A message that waits to be sent.
+     *
+     * @param deferredTo the only addresses that still lack this mail; empty if nobody has received it
+     */
+    record QueuedNotice(long no, NoticeRoute route, Notice notice, int tries, List<String> deferredTo) {}
 
     void insert(Matter matter, NoticeRoute route, Notice notice) {
         String sql =
@@ -59,7 +65,7 @@ final class NoticeRows {
 
     /**
      * Claims a message for this engine. Returns false if another engine was faster, or is still sending these groups an
-     * earlier message about the matter. The all-clear must not overtake the first notice.
+     * earlier message about the matter or alarm. The all-clear must not overtake the first notice.
      */
     boolean claim(QueuedNotice notice, String engine) {
         String sql =
@@ -67,7 +73,9 @@ final class NoticeRows {
                 update notice set state = 'SENDING', engine = ?, claimed_at = current_timestamp, tries = tries + 1
                 where no = ? and state = 'WAITING' and not exists (
                     select 1 from notice earlier
-                    where earlier.matter_no = notice.matter_no and earlier.way = notice.way
+                    join matter its on its.no = earlier.matter_no
+                    join matter own on own.no = its.no or own.topic = its.topic
+                    where own.no = notice.matter_no and earlier.way = notice.way
                       and earlier.to_groups = notice.to_groups and earlier.no < notice.no and earlier.state = 'SENDING')""";
         return update(sql, engine, notice.no()) == 1;
     }
@@ -82,6 +90,12 @@ final class NoticeRows {
     boolean putOff(QueuedNotice notice, String engine, Instant until) {
         String sql = "update notice set due_at = ?, state = %s where no = ? and state = 'SENDING' and engine = ?";
         return update(sql.formatted(REQUEUED), until.atOffset(ZoneOffset.UTC), notice.no(), engine) == 1;
+    }
+
+    /** Limits the further tries of a mail to these addresses. Returns false if another engine has taken it over. */
+    boolean deferTo(QueuedNotice notice, String engine, List<String> addresses) {
+        String sql = "update notice set deferred_to = ? where no = ? and state = 'SENDING' and engine = ?";
+        return update(sql, String.join("\n", addresses), notice.no(), engine) == 1;
     }
 
     void giveUp(QueuedNotice notice, String engine) {
@@ -139,7 +153,10 @@ final class NoticeRows {
     private QueuedNotice queued(ResultSet row, int index) throws SQLException {
         List<String> groups = List.of(row.getString("to_groups").split(","));
         NoticeRoute route = NoticeRoute.of(NoticeChannel.valueOf(row.getString("way")), groups);
-        return new QueuedNotice(row.getLong("no"), route, read(row.getString("body")), row.getInt("tries"));
+        List<String> deferredTo = Objects.requireNonNullElse(row.getString("deferred_to"), "")
+                .lines()
+                .toList();
+        return new QueuedNotice(row.getLong("no"), route, read(row.getString("body")), row.getInt("tries"), deferredTo);
     }
 
     private Notice read(String body) {

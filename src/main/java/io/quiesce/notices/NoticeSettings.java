@@ -15,6 +15,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param remindAfter the age of a question at the first reminder
  * @param answerWithin how long a server may take to answer
  * @param backOff the pauses between tries to send a message; the last pause applies to all further tries
+ * @param proxy the HTTP proxy for webhooks, as {@code http://host:port}; empty if there is none
+ * @param noProxy the hosts and domains whose webhooks are called directly
  * @param groups the addresses of each group, by group name
  */
 @ConfigurationProperties("quiesce.notices")
@@ -23,10 +25,13 @@ record NoticeSettings(
         @DefaultValue("15m") Duration remindAfter,
         @DefaultValue("10s") Duration answerWithin,
         @DefaultValue({"10s", "30s", "1m", "5m", "15m", "1h"}) List<Duration> backOff,
+        @DefaultValue("") String proxy,
+        @DefaultValue List<String> noProxy,
         @DefaultValue Map<String, GroupAddresses> groups) {
 
     NoticeSettings {
         backOff = List.copyOf(backOff);
+        noProxy = List.copyOf(noProxy);
         groups = Map.copyOf(groups);
     }
 

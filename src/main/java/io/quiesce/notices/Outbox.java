@@ -23,7 +23,11 @@ final class Outbox {
     }
 
     void queue(Matter matter, Collection<String> groups, Notice notice) {
-        receivers.routes(groups).forEach(route -> rows.insert(matter, route, notice));
+        receivers.routes(groups).forEach(route -> queue(matter, route, notice));
+    }
+
+    void queue(Matter matter, NoticeRoute route, Notice notice) {
+        rows.insert(matter, route, notice);
     }
 
     /** Tells the webhooks that were called about a matter that it is over. Sends no mail. */

@@ -27,11 +27,17 @@ final class Receivers {
     private static final String PREFIX = "quiesce.notices.";
 
     private final Map<String, GroupAddresses> groups;
+    private final Optional<WebhookProxy> proxy;
 
     /** @throws NoticeFaults if the settings are invalid; the message lists every fault */
     Receivers(NoticeSettings settings, @Value("${spring.mail.host:}") String mailServer) {
         this.groups = settings.groups();
+        this.proxy = WebhookProxy.parse(settings.proxy(), settings.noProxy());
         List<String> faults = new ArrayList<>();
+        if (proxy.isEmpty() && !settings.proxy().isBlank()) {
+            faults.add(PREFIX + "proxy is invalid, expected an address such as http://proxy.example.org:3128, with a"
+                    + " port and without a login; it may contain a password, so it is not shown");
+        }
         checkPositive(faults, "remind-after", settings.remindAfter());
         checkPositive(faults, "answer-within", settings.answerWithin());
         settings.backOff().forEach(pause -> checkPositive(faults, "back-off", pause));
@@ -68,7 +74,8 @@ final class Receivers {
                         prefix + ".mail has '%s', expected addresses such as storage@example.org".formatted(address)));
         String webhook = String.valueOf(group.webhook()).strip();
         if (group.hasWebhook() && HomeAddress.webAddress(webhook).isEmpty()) {
-            faults.add(prefix + ".webhook is no web address, expected one that begins with https:// or http://;"
+            faults.add(prefix + ".webhook is no web address, expected one that begins with https:// or http://,"
+                    + " with special characters of a password percent-encoded;"
                     + " it may be a secret, so it is not shown");
         }
         String deputy = group.deputy();
@@ -142,8 +149,11 @@ final class Receivers {
         return settingsOf(route.groups())
                 .filter(GroupAddresses::hasWebhook)
                 .findFirst()
-                .map(group ->
-                        new Webhook(URI.create(String.valueOf(group.webhook()).strip()), group.webhookForm()));
+                .map(group -> new Webhook(
+                        new WebhookAddress(
+                                URI.create(String.valueOf(group.webhook()).strip())),
+                        group.webhookForm(),
+                        proxy));
     }
 
     private Stream<GroupAddresses> settingsOf(Collection<String> names) {

@@ -65,9 +65,10 @@ public final class TestNotice {
     }
 
     private Result result(NoticeRoute route, Notice notice) {
-        String problem = "";
+        String problem;
         try {
-            courier.send(route, notice, "test-" + notice.subject());
+            Receipt receipt = courier.send(route, notice, "test-" + notice.subject(), List.of());
+            problem = receipt.deferred().isEmpty() ? "" : receipt.deferral();
         } catch (NotDelivered e) {
             problem = e.reason();
         }

@@ -14,7 +14,7 @@ enum WebhookForm {
     /** Our own, with each fact as a field. */
     PLAIN {
         @Override
-        JsonNode body(Notice notice) {
+        JsonNode body(Notice notice, Instant sentAt) {
             ObjectNode body = Json.object();
             body.put("kind", lower(notice.kind()));
             body.put("stage", lower(notice.stage()));
@@ -45,7 +45,7 @@ enum WebhookForm {
      */
     SLACK {
         @Override
-        JsonNode body(Notice notice) {
+        JsonNode body(Notice notice, Instant sentAt) {
             ObjectNode body = Json.object();
             body.put("text", escaped(Wording.title(notice)));
             ArrayNode blocks = body.putArray("blocks");
@@ -75,7 +75,7 @@ enum WebhookForm {
      */
     TEAMS {
         @Override
-        JsonNode body(Notice notice) {
+        JsonNode body(Notice notice, Instant sentAt) {
             ObjectNode card = Json.object();
             card.put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json");
             card.put("type", "AdaptiveCard");
@@ -111,7 +111,7 @@ enum WebhookForm {
      */
     ALERTMANAGER {
         @Override
-        JsonNode body(Notice notice) {
+        JsonNode body(Notice notice, Instant sentAt) {
             ArrayNode alerts = Json.array();
             ObjectNode alert = alerts.addObject();
             ObjectNode labels = alert.putObject("labels");
@@ -124,7 +124,7 @@ enum WebhookForm {
             annotations.put("summary", Wording.title(notice));
             annotations.put("description", Wording.lines(notice));
             alert.put("startsAt", notice.since().toString());
-            alert.put("endsAt", end(notice).toString());
+            alert.put("endsAt", end(notice, sentAt).toString());
             if (!notice.link().isEmpty()) {
                 alert.put("generatorURL", notice.link());
             }
@@ -150,30 +150,31 @@ enum WebhookForm {
             };
         }
 
-        private static Instant end(Notice notice) {
+        /** A lifetime counts from the sending, because retries may delay a notice by more than its lifetime. */
+        private static Instant end(Notice notice, Instant sentAt) {
             if (notice.stage() == NoticeStage.OVER) {
                 return notice.at();
             }
             Duration lifetime =
                     switch (notice.kind()) {
                         case QUESTION, STUCK -> OPEN;
-                        case ALARM -> ALARMED;
+                        case ALARM -> ALARM_LIFETIME;
                         case END, MESSAGE, TEST -> NEWS;
                     };
-            return notice.at().plus(lifetime);
+            return sentAt.plus(lifetime);
         }
     };
 
     /** The lifetime of an open matter's alert. Exceeds the longest pause between the reminders that renew it. */
     private static final Duration OPEN = Duration.ofDays(2);
 
-    /** The lifetime of an alarm's alert. An alarm gets no all-clear, and no backup battery lasts longer. */
-    private static final Duration ALARMED = Duration.ofHours(6);
+    /** The lifetime of an alarm's alert if nothing resolves it. No backup battery lasts longer. */
+    static final Duration ALARM_LIFETIME = Duration.ofHours(6);
 
     /** The lifetime of an alert that needs no answer. */
     private static final Duration NEWS = Duration.ofMinutes(15);
 
-    abstract JsonNode body(Notice notice);
+    abstract JsonNode body(Notice notice, Instant sentAt);
 
     static String lower(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);

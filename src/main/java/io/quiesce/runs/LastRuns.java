@@ -50,14 +50,11 @@ final class LastRuns {
         return last != null && last.id().equals(run.id());
     }
 
-    /** Whether this run determines its cluster's state, ended well, and names a follow-up such as a restart. */
-    boolean leftClusterOff(String rootId) {
-        RunFacts run = runs.find(rootId).orElse(null);
-        if (run == null || !determinesState(run)) {
-            return false;
-        }
-        RunbookEnds ends = startable.ends();
-        return run.tone(ends.of(run)).isDone() && ends.next(run).isPresent();
+    /** Whether the run has ended with its work done. */
+    boolean endedWell(String rootId) {
+        return runs.find(rootId)
+                .filter(run -> run.tone(startable.ends().of(run)).isDone())
+                .isPresent();
     }
 
     private Map<String, RunFacts> byCluster(String only, RunbookEnds ends) {

@@ -4,16 +4,20 @@ import io.quiesce.advance.Approval;
 import io.quiesce.advance.Approval.ApprovalState;
 import io.quiesce.advance.Approvals;
 import io.quiesce.advance.PowerFailures;
-import io.quiesce.advance.PowerFailures.PowerReportOutcome;
+import io.quiesce.advance.PowerReportOutcome;
+import io.quiesce.advance.PowerReportOutcome.ReportState;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -21,15 +25,20 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class PowerFailureApi {
 
+    private static final int MAX_NAME_LENGTH = 255;
+
     private final PowerFailures failures;
     private final Approvals approvals;
     private final LastRuns lastRuns;
+    private final IdentityService identity;
     private final Clock clock;
 
-    PowerFailureApi(PowerFailures failures, Approvals approvals, LastRuns lastRuns, Clock clock) {
+    PowerFailureApi(
+            PowerFailures failures, Approvals approvals, LastRuns lastRuns, IdentityService identity, Clock clock) {
         this.failures = failures;
         this.approvals = approvals;
         this.lastRuns = lastRuns;
+        this.identity = identity;
         this.clock = clock;
     }
 
@@ -64,20 +73,45 @@ final class PowerFailureApi {
     /** @param clusters the clusters that are losing power; an empty list never means all */
     @PostMapping("/power-failure")
     ResponseEntity<List<PowerReportOutcome>> begin(
-            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
-        visitor.require(Privilege.REPORT_POWER_FAILURE);
-        List<PowerReportOutcome> begun = clusters.isEmpty()
-                ? List.of(failures.withoutClusters(visitor.person()))
-                : failures.begin(clusters, visitor.person(), lastRuns::leftClusterOff);
-        boolean allBegun = begun.stream().noneMatch(each -> each.run().isEmpty());
-        return ResponseEntity.status(allBegun ? HttpStatus.ACCEPTED : HttpStatus.CONFLICT)
-                .body(begun);
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestHeader(name = "User-Agent", defaultValue = "") String client,
+            Visitor visitor) {
+        // the script of earlier releases leaves curl's own name in place
+        boolean mayBeEarlierScript = client.startsWith("curl/");
+        List<PowerReportOutcome> outcomes = report(
+                clusters,
+                visitor,
+                () -> failures.begin(clusters, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
+        return ResponseEntity.status(status(outcomes)).body(outcomes);
+    }
+
+    /** Scripts repeat a report until it is answered with 2xx. */
+    private static HttpStatus status(List<PowerReportOutcome> outcomes) {
+        List<ReportState> states =
+                outcomes.stream().map(PowerReportOutcome::state).toList();
+        if (states.contains(ReportState.refused)) {
+            return HttpStatus.CONFLICT;
+        }
+        return states.contains(ReportState.ignored) ? HttpStatus.OK : HttpStatus.ACCEPTED;
     }
 
     @DeleteMapping("/power-failure")
     List<PowerReportOutcome> back(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        return report(clusters, visitor, () -> failures.back(clusters, visitor.person()));
+    }
+
+    /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */
+    private List<PowerReportOutcome> report(
+            List<String> clusters, Visitor visitor, Supplier<List<PowerReportOutcome>> handling) {
         visitor.require(Privilege.REPORT_POWER_FAILURE);
-        return failures.back(clusters, visitor.person());
+        for (String cluster : clusters) {
+            if (cluster.length() > MAX_NAME_LENGTH || cluster.chars().anyMatch(Character::isISOControl)) {
+                throw RunRefused.wrong(
+                        "A value of cluster is no name: expected at most %d characters, and no control character."
+                                .formatted(MAX_NAME_LENGTH));
+            }
+        }
+        return Visitor.bypassingRights(identity, handling);
     }
 }

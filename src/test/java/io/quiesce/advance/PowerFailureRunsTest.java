@@ -33,7 +33,7 @@ class PowerFailureRunsTest {
 
     @Test
     void aFailureAfterThePowerWasBackHasItsOwnTime() {
-        at(FIRST.plusSeconds(60)).back("r1", "ups");
+        at(FIRST.plusSeconds(60)).back("lab", "ups");
 
         at(LATER).report("r1", "lab", true, "ups");
 
@@ -45,9 +45,28 @@ class PowerFailureRunsTest {
     void refusesAQuestionThatWasReadBeforeThePowerCameBack() {
         var outdated = new PowerFailureQuestion("r1", "t1", "Approve plan", true, "ups", FIRST, FIRST, null);
 
-        at(LATER).back("r1", "ups");
+        at(LATER).back("lab", "ups");
 
         assertThatThrownBy(() -> at(LATER).take(outdated)).isInstanceOf(OutdatedReport.class);
+    }
+
+    @Test
+    void aReplacementIsTheLatestRunButNoNewReport() {
+        at(LATER).replace("r1", "r2");
+
+        assertThat(at(LATER).latest("lab")).contains(new PowerFailureRun("r2", FIRST, null));
+    }
+
+    @Test
+    void aRunBelongsOnlyToTheFailureThatWasReportedForIt() {
+        PowerFailureRun run = at(LATER).latest("lab").orElseThrow();
+        assertThat(run.belongsTo(new PowerReport("lab", "ups", FIRST))).isTrue();
+        assertThat(run.belongsTo(new PowerReport("lab", "ups", LATER))).isFalse();
+
+        assertThat(at(LATER).back("lab", "ups")).containsExactly("r1");
+
+        assertThat(at(LATER).latest("lab").orElseThrow().belongsTo(new PowerReport("lab", "ups", FIRST)))
+                .isFalse();
     }
 
     private PowerFailureRuns at(Instant now) {

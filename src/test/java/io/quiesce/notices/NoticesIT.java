@@ -3,12 +3,14 @@ package io.quiesce.notices;
 import static io.quiesce.Runs.PATIENCE;
 import static io.quiesce.transcript.TestRows.notes;
 import static io.quiesce.transcript.TestRows.number;
+import static io.quiesce.transcript.TestRows.texts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
+import io.quiesce.json.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.notices.MailServer.Mail;
@@ -329,6 +331,47 @@ class NoticesIT {
     }
 
     @Test
+    void aPowerFailureIsOneAlertUntilThePowerIsBackOrTheRunEnds() throws Exception {
+        String report = "/power-failure?cluster=test-ovs";
+        String run = runOf(post("ups", "powersupply", report));
+        assertThat(runOf(post("ups", "powersupply", report))).isEqualTo(run);
+        await().atMost(PATIENCE).until(() -> alarms().size() >= 2);
+
+        runtime.deleteProcessInstance(run, "the generator runs");
+
+        await().atMost(PATIENCE).until(() -> alarms().stream().anyMatch(NoticesIT::isOver));
+        assertThat(alarms())
+                .extracting(alert -> alert.get("labels"))
+                .containsOnly(alarms().get(0).get("labels"));
+        assertThat(post("ups", "powersupply", report).statusCode())
+                .as("a repetition")
+                .isEqualTo(200);
+        awaitMail("mary@example.org", "test-ovs: A report of a power failure was ignored");
+
+        send("DELETE", "ups", "powersupply", report);
+        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
+        assertThat(runOf(post("ups", "powersupply", report))).isNotEqualTo(run);
+        send("DELETE", "ups", "powersupply", report);
+
+        awaitMail("mary@example.org", "test-ovs: The power is back");
+        await().atMost(PATIENCE)
+                .until(() -> alarms().stream().filter(NoticesIT::isOver).count() == 2);
+        endRuns();
+        await().atMost(PATIENCE).until(() -> leases.of("test-ovs").isEmpty());
+    }
+
+    private static String runOf(HttpResponse<String> answer) {
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(202);
+        return Json.readTree("the answer", answer.body()).at("/0/run").asText();
+    }
+
+    private List<JsonNode> alarms() {
+        return texts(jdbc, "select subject from matter where topic = 'test-ovs' order by no").stream()
+                .flatMap(subject -> alerts(subject).stream())
+                .toList();
+    }
+
+    @Test
     void aRequestInAdvanceSendsApproversOneNoticeAndAnAllClear() throws Exception {
         String request = "/in-advance?cluster=test-ovs&reason=batteries&until=" + LocalDate.now();
         assertThat(post("oskar", "operator", request).statusCode()).isEqualTo(302);
@@ -394,6 +437,11 @@ class NoticesIT {
 
     private HttpResponse<String> post(String person, String group, String path)
             throws IOException, InterruptedException {
+        return send("POST", person, group, path);
+    }
+
+    private HttpResponse<String> send(String method, String person, String group, String path)
+            throws IOException, InterruptedException {
         if (identity.createUserQuery().userId(person).count() == 0) {
             User user = identity.newUser(person);
             user.setPassword("secret");
@@ -405,7 +453,7 @@ class NoticesIT {
                 .send(
                         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                                 .header("Authorization", "Basic " + login)
-                                .POST(BodyPublishers.noBody())
+                                .method(method, BodyPublishers.noBody())
                                 .build(),
                         BodyHandlers.ofString());
     }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -16,12 +18,12 @@ class ReceiversTest {
 
     private static final String SECRET = "https://hooks.example.org/T0PS3CRET";
 
-    private static NoticeSettings settings(Map<String, String> values) {
+    static NoticeSettings settings(Map<String, String> values) {
         return new Binder(new MapConfigurationPropertySource(values))
                 .bindOrCreate("quiesce.notices", NoticeSettings.class);
     }
 
-    private static Receivers receivers(Map<String, String> values) {
+    static Receivers receivers(Map<String, String> values) {
         return new Receivers(settings(values), "mail.example.org");
     }
 
@@ -29,6 +31,22 @@ class ReceiversTest {
     void nobodyIsToldByDefault() {
         assertThat(settings(Map.of()).isOn()).isFalse();
         assertThatCode(() -> new Receivers(settings(Map.of()), "")).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "proxy:3128",
+                "http://proxy",
+                "https://proxy:3128",
+                "http://proxy:99999",
+                "http://me:hunter2@proxy:3128"
+            })
+    void refusesAProxyThatItCannotUseWithoutShowingIt(String proxy) {
+        assertThatCode(() -> receivers(Map.of("quiesce.notices.proxy", proxy)))
+                .isInstanceOf(NoticeFaults.class)
+                .hasMessageContaining("quiesce.notices.proxy is invalid")
+                .hasMessageNotContaining("hunter2");
     }
 
     @Test

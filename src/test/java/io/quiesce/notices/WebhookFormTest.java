@@ -4,9 +4,12 @@ import static io.quiesce.notices.Notices.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the body for each kind of receiver. A user's text must never act as markup or as a mention. */
 class WebhookFormTest {
@@ -16,7 +19,7 @@ class WebhookFormTest {
 
     @Test
     void plainJsonHasEachFactAsAField() {
-        JsonNode body = WebhookForm.PLAIN.body(Notices.question());
+        JsonNode body = WebhookForm.PLAIN.body(Notices.question(), THREE);
 
         assertThat(body.get("kind").asText()).isEqualTo("question");
         assertThat(body.get("stage").asText()).isEqualTo("first");
@@ -27,7 +30,7 @@ class WebhookFormTest {
 
     @Test
     void slackCallsNobodyWhomATextNames() {
-        JsonNode body = WebhookForm.SLACK.body(NASTY);
+        JsonNode body = WebhookForm.SLACK.body(NASTY, THREE);
 
         assertThat(body.get("text").asText()).contains("Ask &lt;!channel&gt; &amp; @channel **now**");
         assertThat(body.at("/blocks/0/text/type").asText()).isEqualTo("plain_text");
@@ -38,13 +41,16 @@ class WebhookFormTest {
 
     @Test
     void slackGetsALinkToTheQuestion() {
-        assertThat(WebhookForm.SLACK.body(NASTY).at("/blocks/1/text/text").asText())
+        assertThat(WebhookForm.SLACK
+                        .body(NASTY, THREE)
+                        .at("/blocks/1/text/text")
+                        .asText())
                 .isEqualTo("<https://quiesce.example.org/?a=1&amp;task=t1|Answer here>");
     }
 
     @Test
     void teamsShowsTextsInBlocksThatKnowNoMarkdown() {
-        JsonNode attachment = WebhookForm.TEAMS.body(NASTY).at("/attachments/0");
+        JsonNode attachment = WebhookForm.TEAMS.body(NASTY, THREE).at("/attachments/0");
 
         assertThat(attachment.get("contentType").asText()).isEqualTo("application/vnd.microsoft.card.adaptive");
         JsonNode card = attachment.get("content");
@@ -57,10 +63,10 @@ class WebhookFormTest {
 
     @Test
     void alertmanagerTakesTheSameAlertAsOverByItsLabels() {
-        JsonNode open = WebhookForm.ALERTMANAGER.body(NASTY).get(0);
+        JsonNode open = WebhookForm.ALERTMANAGER.body(NASTY, THREE).get(0);
         Instant later = THREE.plusSeconds(600);
         JsonNode over = WebhookForm.ALERTMANAGER
-                .body(NASTY.allClear("jane answered: approve", later))
+                .body(NASTY.allClear("jane answered: approve", later), later)
                 .get(0);
 
         assertThat(over.get("labels")).isEqualTo(open.get("labels"));
@@ -68,6 +74,18 @@ class WebhookFormTest {
         assertThat(open.get("startsAt").asText()).isEqualTo("2026-03-01T03:00:00Z");
         assertThat(Instant.parse(open.get("endsAt").asText())).isAfter(later);
         assertThat(over.get("endsAt").asText()).isEqualTo("2026-03-01T03:10:00Z");
+    }
+
+    @ParameterizedTest
+    @EnumSource(NoticeKind.class)
+    void aLateNoticeDoesNotReachAlertmanagerExpired(NoticeKind kind) {
+        Instant sentAt = THREE.plus(Duration.ofDays(3));
+
+        JsonNode alert = WebhookForm.ALERTMANAGER
+                .body(Notices.of(kind, NoticeStage.FIRST, "Late"), sentAt)
+                .get(0);
+
+        assertThat(Instant.parse(alert.get("endsAt").asText())).isAfterOrEqualTo(sentAt.plus(Duration.ofMinutes(15)));
     }
 
     @Test
@@ -91,10 +109,13 @@ class WebhookFormTest {
                 "",
                 "");
 
-        assertThat(WebhookForm.SLACK.body(bare).get("blocks")).hasSize(1);
-        assertThat(WebhookForm.TEAMS.body(bare).at("/attachments/0/content").has("actions"))
+        assertThat(WebhookForm.SLACK.body(bare, THREE).get("blocks")).hasSize(1);
+        assertThat(WebhookForm.TEAMS
+                        .body(bare, THREE)
+                        .at("/attachments/0/content")
+                        .has("actions"))
                 .isFalse();
-        assertThat(WebhookForm.ALERTMANAGER.body(bare).get(0).has("generatorURL"))
+        assertThat(WebhookForm.ALERTMANAGER.body(bare, THREE).get(0).has("generatorURL"))
                 .isFalse();
     }
 }

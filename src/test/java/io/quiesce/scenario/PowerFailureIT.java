@@ -4,54 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The power fails, and nobody is there to answer. */
-class PowerFailureIT extends ScenarioIT {
-
-    private static final String REPORT = "/power-failure?cluster=" + LabHosts.CLUSTER;
-
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+class PowerFailureIT extends PowerScenarioIT {
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    @AfterEach
-    void nothingIsApprovedAndNobodyIsTold() {
-        jdbc.sql("delete from approval_in_advance").update();
-        jdbc.sql("delete from matter where kind = 'ALARM'").update();
-    }
-
-    private Desk desk(String person) {
-        return new Desk(port, person);
-    }
-
-    private void approveInAdvance() {
-        String asked = "/in-advance?cluster=%s&reason=batteries&until=%s"
-                .formatted(LabHosts.CLUSTER, LocalDate.now().plusDays(1));
-        assertThat(desk("operator").post(asked, null).status()).isEqualTo(302);
-        long no =
-                jdbc.sql("select no from approval_in_advance").query(Long.class).single();
-        assertThat(desk("operator").post("/in-advance/" + no + "/approve", null).status())
-                .as("who asked is no second person")
-                .isEqualTo(409);
-        assertThat(desk("approver").post("/in-advance/" + no + "/approve", null).status())
-                .isEqualTo(302);
-    }
 
     private List<String> alarms(String run) {
         return jdbc.sql("select subject from matter where kind = 'ALARM' and root_id = ?")
@@ -64,9 +33,8 @@ class PowerFailureIT extends ScenarioIT {
     void aShutdownThatTwoPeopleApprovedBeforeBeginsByItself() {
         approveInAdvance();
 
-        assertThat(desk("operator").get(REPORT).body().at("/0/approved").asBoolean())
-                .isTrue();
-        Desk.Answer begun = desk("operator").post(REPORT, null);
+        assertThat(ups().get(REPORT).body().at("/0/approved").asBoolean()).isTrue();
+        Desk.Answer begun = ups().post(REPORT, null);
 
         assertThat(begun.status()).isEqualTo(202);
         Run run = new Run(port, begun.body().at("/0/run").asText());
@@ -76,13 +44,103 @@ class PowerFailureIT extends ScenarioIT {
                 .startsWith("Approved in advance by operator and approver on ")
                 .endsWith(": batteries");
         assertThat(alarms(run.id())).as("that it has begun").hasSize(1);
-        assertThat(desk("operator").post(REPORT, null).body().at("/0/text").asText())
+        assertThat(ups().post(REPORT, null).body().at("/0/text").asText())
                 .isEqualTo("A shutdown is on its way already.");
         run.abort("operator", "the power is back");
     }
 
-    private JsonNode decisions(Run run) {
-        return desk("auditor").get("/runs/" + run.id() + "/live").body().path("decisions");
+    @Test
+    void aRepeatedReportNeverOverrulesAPerson() {
+        Run aborted = reportPowerFailure(() -> {});
+        aborted.abort("operator", "the generator runs");
+        assertThat(ups().post(REPORT, null).body().at("/0/state").asText())
+                .as("while the run cleans up")
+                .isEqualTo("ignored");
+        aborted.end();
+        Desk.Answer withRefusedCluster = ups().post(REPORT + "&cluster=ceph-lab", null);
+        assertThat(withRefusedCluster.body().findValuesAsText("state")).containsExactly("ignored", "refused");
+        assertThat(leases()).isZero();
+
+        ups().delete(REPORT);
+        Run rejected = reportPowerFailure(() -> {});
+        rejected.decide("operator", "Task_ApprovePlan", "reject");
+        rejected.end();
+
+        Desk.Answer repeated = ups().post(REPORT, null);
+        assertThat(repeated.status()).isEqualTo(200);
+        assertThat(repeated.body().at("/0/run").asText()).isEqualTo(rejected.id());
+        assertThat(leases()).isZero();
+    }
+
+    /** Without its state file, the script of earlier releases goes on repeating a refused report after the failure. */
+    @Test
+    void aRetryOfTheEarlierScriptStartsNothingAfterThePowerIsBack() throws Exception {
+        String both = REPORT + "&cluster=ceph-lab";
+        Run run = new Run(port, postByCurl(both).at("/0/run").asText());
+        ups().delete(both);
+        run.abort("operator", "the power is back");
+        run.end();
+
+        jdbc.sql("update power_failure set refused_at = ? where refused_at is not null")
+                .param(OffsetDateTime.now().minusSeconds(15))
+                .update();
+
+        assertThat(postByCurl(both).findValuesAsText("state")).containsExactly("ignored", "ignored");
+        assertThat(leases()).isZero();
+    }
+
+    private JsonNode postByCurl(String path) throws IOException {
+        Process curl = new ProcessBuilder(
+                        "curl",
+                        "-s",
+                        "--noproxy",
+                        "*",
+                        "-u",
+                        "powersupply:lab",
+                        "-X",
+                        "POST",
+                        "http://127.0.0.1:" + port + path)
+                .start();
+        return Json.readTree("the answer", new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void whetherAClusterIsOffIsAskedOfItsNodes() {
+        approveInAdvance();
+        Run first = reportPowerFailure(() -> {});
+        assertThat(endWithoutPeople(first)).isEqualTo("End_EnvironmentIsOff");
+        assertThat(ups().post(REPORT, null).body().at("/0/state").asText()).isEqualTo("off");
+        ups().delete(REPORT);
+        assertThat(ups().post(REPORT, null).body().at("/0/state").asText()).isEqualTo("off");
+        assertThat(desk("auditor").file("/runs/" + first.id() + "/record.html")).isNotEmpty();
+
+        List<String> off = hosts.off();
+        hosts.power(off.get(off.size() - 1), "on");
+
+        Run second = reportPowerFailure(() -> {});
+        assertThat(second.id()).isNotEqualTo(first.id());
+        second.delete();
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void aPlanIsMadeAgainWhenASilentBmcAnswers() {
+        approveInAdvance();
+        hosts.fault("ovs-e1", "bmc-dead", Map.of());
+        Run first = reportPowerFailure(() -> {});
+        String task = first.awaitTask("Task_ApprovePlan");
+        await().atMost(PATIENCE).until(() -> alarms(first.id()).stream().anyMatch(subject -> subject.contains(task)));
+
+        hosts.mend("ovs-e1", "bmc-dead");
+
+        assertThat(endWithoutPeople(first)).isEqualTo("End_PlanWasRejected");
+        Run second = awaitShutdown();
+        await().atMost(PATIENCE).until(() -> !decisions(second).isEmpty());
+        assertThat(decisions(second).get(0).path("comment").asText()).startsWith("Approved in advance");
+        second.abort("operator", "the test is over");
     }
 
     @Tag("matrix")
@@ -112,12 +170,12 @@ class PowerFailureIT extends ScenarioIT {
         Run run = reportPowerFailure(() -> {});
         run.awaitTask("Task_ApprovePlan");
 
-        assertThat(desk("operator").delete(REPORT).body().at("/0/run").asText()).isEqualTo(run.id());
+        assertThat(ups().delete(REPORT).body().at("/0/run").asText()).isEqualTo(run.id());
 
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
         assertThat(decisions(run).get(0).path("comment").asText())
-                .isEqualTo("The power is back, as operator reported.");
-        assertThat(desk("operator").delete(REPORT).body()).as("nothing is on").isEmpty();
+                .isEqualTo("The power is back, as powersupply reported.");
+        assertThat(ups().delete(REPORT).body()).as("nothing is on").isEmpty();
     }
 
     @Test
@@ -135,16 +193,8 @@ class PowerFailureIT extends ScenarioIT {
         approveInAdvance();
         jdbc.sql("update approval_in_advance set approved_by = 'auditor'").update();
 
-        assertThat(desk("operator").get(REPORT).body().at("/0/approved").asBoolean())
-                .isFalse();
+        assertThat(ups().get(REPORT).body().at("/0/approved").asBoolean()).isFalse();
         assertThat(whyItWaits(() -> {})).contains("auditor, who approved it in advance, is no approver any more.");
-    }
-
-    private Run reportPowerFailure(Runnable then) {
-        Desk.Answer begun = desk("operator").post(REPORT, null);
-        assertThat(begun.status()).isEqualTo(202);
-        then.run();
-        return new Run(port, begun.body().at("/0/run").asText());
     }
 
     /** The notes of a run whose plan nobody has approved. */
@@ -165,7 +215,7 @@ class PowerFailureIT extends ScenarioIT {
     private Run reportByUpsScript() throws IOException {
         Path login =
                 Files.writeString(directory.resolve("login"), "machine 127.0.0.1 login powersupply password lab\n");
-        ProcessBuilder script = new ProcessBuilder("docs/ups/quiesce-power-failure").inheritIO();
+        ProcessBuilder script = new ProcessBuilder("docs/ups/quiesce-power-failure", "fails").inheritIO();
         script.environment()
                 .putAll(Map.of(
                         "QUIESCE_LOGIN",
@@ -177,10 +227,7 @@ class PowerFailureIT extends ScenarioIT {
                         "QUIESCE_LATEST",
                         directory.resolve("latest").toString()));
         script.start();
-        String shutdowns = "/engine-rest/process-instance?processDefinitionKey=open-vstorage-shutdown";
-        JsonNode begun = await().atMost(PATIENCE)
-                .until(() -> desk("operator").get(shutdowns).body(), found -> !found.isEmpty());
-        return new Run(port, begun.at("/0/id").asText());
+        return awaitShutdown();
     }
 
     @Tag("matrix")
@@ -193,7 +240,7 @@ class PowerFailureIT extends ScenarioIT {
                 Map.of("cluster", LabHosts.CLUSTER, "reason", "before the storm", "drainLimit", "PT5S"));
         check.awaitTask("Task_ResolveServices");
 
-        Desk.Answer refused = desk("operator").post(REPORT, null);
+        Desk.Answer refused = ups().post(REPORT, null);
 
         assertThat(refused.status()).isEqualTo(409);
         assertThat(refused.body().at("/0/text").asText()).contains("Check services and vPools", "operator");
@@ -204,14 +251,15 @@ class PowerFailureIT extends ScenarioIT {
 
     @Test
     void anInvalidPowerReportRaisesAnAlarmAndStartsNoRun() {
-        Desk.Answer unnamed = desk("powersupply").post("/power-failure", null);
+        Desk.Answer unnamed = ups().post("/power-failure", null);
         assertThat(unnamed.status()).isEqualTo(409);
         assertThat(unnamed.body().at("/0/text").asText()).contains("named no cluster");
-        assertThat(desk("powersupply").post("/power-failure?cluster=nope", null).status())
-                .isEqualTo(409);
+        assertThat(ups().post("/power-failure?cluster=nope", null).status()).isEqualTo(409);
+        assertThat(ups().post("/power-failure?cluster=" + "x".repeat(256), null).status())
+                .isEqualTo(400);
         assertThat(alarms("")).hasSize(2);
         assertThat(desk("auditor").post(REPORT, null).status()).isEqualTo(403);
-        assertThat(desk("powersupply").get("/runs/x/live").status())
+        assertThat(ups().get("/runs/x/live").status())
                 .as("it may do nothing else")
                 .isEqualTo(403);
         assertThat(desk("operator")
