@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.transcript.Question;
 import java.util.Optional;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -52,8 +53,6 @@ public final class PlanAtApproval {
     }
 
     private static Optional<String> runOfApproval(TaskEntity task) {
-        return AskedQuestion.APPROVE_PLAN.equals(AskedQuestion.of(task))
-                ? Optional.of(TaskRun.of(task))
-                : Optional.empty();
+        return AskedQuestion.of(task) == Question.APPROVE_PLAN ? Optional.of(TaskRun.of(task)) : Optional.empty();
     }
 }

@@ -52,6 +52,8 @@ final class OldRuns {
             "bug_report_log",
             "bug_report",
             "aborted_run",
+            "deleted_history",
+            "object_list",
             "debt",
             "force_to_confirm",
             "point_of_no_return",
@@ -149,7 +151,7 @@ final class OldRuns {
                 .asc()
                 .listPage(0, atMost)
                 .forEach(root -> candidates.add(root.getId()));
-        // somebody may have deleted the history alone, in Cockpit or with a deployment
+        // the history alone may have been deleted with a deployment
         candidates.addAll(jdbc.sql(
                         """
                         select w.root_id from work w

@@ -1,6 +1,7 @@
 package io.quiesce.runs;
 
 import io.quiesce.runbooks.OfferedChoice;
+import io.quiesce.runbooks.QuestionPlan;
 import io.quiesce.runbooks.TaskQuestion;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayAnswer whether the requesting user may answer
  * @param whyNot why that user may not answer; empty if the user may
  * @param title the heading of the form, or else the name of the task
+ * @param plan the plan that the question approves; null for other questions
  */
 record OpenQuestion(
         String task,
@@ -32,9 +34,10 @@ record OpenQuestion(
         List<FormPart> parts,
         List<OfferedChoice> choices,
         String comment,
-        List<FormField> fields) {
+        List<FormField> fields,
+        @Nullable QuestionPlan plan) {
 
-    OpenQuestion(OpenTask task, TaskQuestion asked) {
+    OpenQuestion(OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan) {
         this(
                 task.id(),
                 asked.question(),
@@ -48,6 +51,7 @@ record OpenQuestion(
                 asked.parts(),
                 asked.choices(),
                 asked.comment(),
-                asked.fields());
+                asked.fields(),
+                plan);
     }
 }

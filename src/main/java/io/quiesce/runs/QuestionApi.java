@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.ForWhoeverAsked;
+import io.quiesce.runbooks.PlanAtApproval;
 import io.quiesce.runbooks.TaskQuestions;
 import io.quiesce.runs.RunRefusals.RefusalBody;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Serves a run's questions as JSON and accepts answers. Answers pass the same checks as in Tasklist. */
@@ -34,12 +36,15 @@ final class QuestionApi {
     private final Whereabouts whereabouts;
     private final RunList runs;
     private final TaskQuestions questions;
+    private final PlanAtApproval plans;
     private final FormService forms;
 
-    QuestionApi(Whereabouts whereabouts, RunList runs, TaskQuestions questions, FormService forms) {
+    QuestionApi(
+            Whereabouts whereabouts, RunList runs, TaskQuestions questions, PlanAtApproval plans, FormService forms) {
         this.whereabouts = whereabouts;
         this.runs = runs;
         this.questions = questions;
+        this.plans = plans;
         this.forms = forms;
     }
 
@@ -47,13 +52,14 @@ final class QuestionApi {
     @GetMapping("/runs/{rootId}/questions")
     List<OpenQuestion> open(@PathVariable String rootId, Visitor visitor) {
         if (runs.rootOf(rootId).isEmpty()) {
-            throw RunRefused.unknown("run", rootId);
+            throw runs.unknown(rootId);
         }
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : whereabouts.tasks(rootId)) {
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
-                    .ifPresent(question -> open.add(new OpenQuestion(task, question)));
+                    .ifPresent(question -> open.add(
+                            new OpenQuestion(task, question, plans.of(task.id()).orElse(null))));
         }
         return open;
     }
@@ -65,20 +71,34 @@ final class QuestionApi {
      * Answers a question, even if another person has claimed it.
      *
      * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
+     * @param plan the fingerprint of the plan that the person read; the answer is refused if the run has another now
      */
     @PostMapping(path = "/runs/{rootId}/questions/{taskId}", consumes = MediaType.APPLICATION_JSON_VALUE)
     AnswerReceipt answer(
             @PathVariable String rootId,
             @PathVariable String taskId,
+            @RequestParam Optional<String> plan,
             @RequestBody Map<String, @Nullable Object> answer) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
         if (!runOfTask.equals(Optional.of(rootId))) {
             throw RunRefused.unknown("question in this run", taskId);
         }
+        plan.ifPresent(read -> requireSamePlan(taskId, read));
         Map<String, Object> variables = new TreeMap<>();
         answer.forEach((name, value) -> variables.put(name, variable(value)));
         forms.submitTaskForm(taskId, variables);
         return new AnswerReceipt(rootId, taskId, "Your answer was taken.");
+    }
+
+    private void requireSamePlan(String taskId, String read) {
+        plans.of(taskId)
+                .map(plan -> plan.view().path("hash").asText())
+                .filter(current -> !current.equals(read))
+                .ifPresent(current -> {
+                    throw RunRefused.notNow(
+                            "The plan has changed since you read it: its fingerprint is %s, not %s. Read it again."
+                                    .formatted(current, read));
+                });
     }
 
     /** Converts lists and objects to JSON variables, as a form in Tasklist does. */

@@ -10,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,13 @@ final class RunCsv {
 
     private static final DateTimeFormatter LOCAL = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
+    /**
+     * The start of a cell, or a place after a character at which a spreadsheet may split it, if a formula follows.
+     * Quoting does not protect a cell from a spreadsheet that expects another delimiter.
+     */
+    private static final Pattern BEFORE_FORMULA =
+            Pattern.compile("^(?=[\\t\\r\\n])|(?:^|(?<=[;\\t\\r\\n]))(?=[ \"]*+[=+@-])");
+
     private final ZoneId zone;
     private final CSVPrinter printer;
 
@@ -44,7 +52,7 @@ final class RunCsv {
             printer.printRecord(
                     run.id(),
                     run.runbook().key(),
-                    run.runbook().version(),
+                    run.runbook().versionText(),
                     cell(run.runbook().name()),
                     cell(run.cluster()),
                     cell(run.node()),
@@ -76,7 +84,6 @@ final class RunCsv {
     }
 
     static String withoutFormula(String cell) {
-        boolean isFormula = !cell.isEmpty() && "=+-@\t\r\n".indexOf(cell.charAt(0)) >= 0;
-        return isFormula ? "'" + cell : cell;
+        return BEFORE_FORMULA.matcher(cell).replaceAll("'");
     }
 }

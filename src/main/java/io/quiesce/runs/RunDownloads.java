@@ -1,5 +1,6 @@
 package io.quiesce.runs;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runs.ReportFiles.ReportFormat;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -32,14 +33,21 @@ final class RunDownloads {
     private final ReportFiles reports;
     private final RunExportReader exports;
     private final RunExportWriter writer;
+    private final WholePlans plans;
 
     RunDownloads(
-            RunList runs, Evidence evidence, ReportFiles reports, RunExportReader exports, RunExportWriter writer) {
+            RunList runs,
+            Evidence evidence,
+            ReportFiles reports,
+            RunExportReader exports,
+            RunExportWriter writer,
+            WholePlans plans) {
         this.runs = runs;
         this.evidence = evidence;
         this.reports = reports;
         this.exports = exports;
         this.writer = writer;
+        this.plans = plans;
     }
 
     /** The diagram of a process that this run used, in the version that it used. */
@@ -56,6 +64,12 @@ final class RunDownloads {
                 .contentType(MediaType.APPLICATION_XML)
                 .cacheControl(CacheControl.maxAge(A_VERSION_NEVER_CHANGES).cachePrivate())
                 .body(diagram.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** The latest plan of a run, with no list cut. */
+    @GetMapping("/runs/{runId}/plan.json")
+    JsonNode plan(@PathVariable String runId) {
+        return plans.whole(runId);
     }
 
     /** The record of a run as a page that needs no server. */
@@ -120,7 +134,7 @@ final class RunDownloads {
 
     /** Reads the record of a run and sets the headers of its download. */
     private RunExport beginDownload(String rootId, HttpServletResponse response, MediaType type) {
-        RunExport export = exports.read(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        RunExport export = exports.read(rootId).orElseThrow(() -> runs.unknown(rootId));
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());

@@ -33,6 +33,7 @@ final class RunExportReader {
     private static final int AT_ONCE = 10;
 
     private final RunReader reader;
+    private final RunList runs;
     private final Evidence evidence;
     private final ReportFiles reports;
     private final Plans plans;
@@ -42,6 +43,7 @@ final class RunExportReader {
 
     RunExportReader(
             RunReader reader,
+            RunList runs,
             Evidence evidence,
             ReportFiles reports,
             Plans plans,
@@ -49,6 +51,7 @@ final class RunExportReader {
             IdentityService identity,
             Clock clock) {
         this.reader = reader;
+        this.runs = runs;
         this.evidence = evidence;
         this.reports = reports;
         this.plans = plans;
@@ -84,7 +87,8 @@ final class RunExportReader {
                 reports.of(rootId),
                 evidence.path(rootId),
                 diagrams,
-                missingDiagrams(definitions, diagrams),
+                Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(rootId).stream())
+                        .toList(),
                 () -> allCommands(rootId, step -> names.getOrDefault(step, step)),
                 () -> evidence.inputs(rootId).iterator());
     }
@@ -108,11 +112,12 @@ final class RunExportReader {
         return diagrams;
     }
 
-    private static List<String> missingDiagrams(List<String> definitions, Map<String, String> diagrams) {
+    private static Stream<String> missingDiagrams(List<String> definitions, Map<String, String> diagrams) {
         return definitions.stream()
                 .filter(definition -> !diagrams.containsKey(definition))
-                .map("The diagram of %s was deleted with its deployment."::formatted)
-                .toList();
+                .map(
+                        "The diagram of %s was deleted with its deployment. Its name and version went with it."
+                                ::formatted);
     }
 
     /** The diagram of a definition, as it was deployed; empty if somebody has deleted the deployment since. */

@@ -1,6 +1,8 @@
 package io.quiesce.runs;
 
 import io.quiesce.plan.Debt;
+import io.quiesce.runbooks.DeletedHistory;
+import io.quiesce.runbooks.DeletedInstance;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Debts;
@@ -37,13 +39,21 @@ final class RunList {
     private final IdentityService identity;
     private final AbortedRuns aborted;
     private final Debts debts;
+    private final DeletedHistory deleted;
     private final JdbcClient jdbc;
 
-    RunList(HistoryService history, IdentityService identity, AbortedRuns aborted, Debts debts, JdbcClient jdbc) {
+    RunList(
+            HistoryService history,
+            IdentityService identity,
+            AbortedRuns aborted,
+            Debts debts,
+            DeletedHistory deleted,
+            JdbcClient jdbc) {
         this.history = history;
         this.identity = identity;
         this.aborted = aborted;
         this.debts = debts;
+        this.deleted = deleted;
         this.jdbc = jdbc;
     }
 
@@ -73,9 +83,39 @@ final class RunList {
                 .rootProcessInstanceId(rootId)
                 .orderByProcessInstanceStartTime()
                 .asc();
+        if (rootOf(rootId).isEmpty()) {
+            // the phases of a run may outlive its own history, and must not pass for the run
+            return List.of();
+        }
         return Visitor.bypassingRights(identity, () -> query.listPage(0, atMost)).stream()
                 .sorted(Comparator.comparing(instance -> !instance.getId().equals(rootId)))
                 .toList();
+    }
+
+    /** Returns the refusal for a run that cannot be read, which names its deletion if there was one. */
+    RunRefused unknown(String runId) {
+        return deleted.of(runId).stream()
+                .filter(DeletedInstance::isRun)
+                .map(run -> RunRefused.deleted(run.sentence()))
+                .findFirst()
+                .orElseGet(() -> RunRefused.unknown("run", runId));
+    }
+
+    /** Returns a sentence for each phase of a run whose history was deleted. */
+    List<String> deletedPhases(String runId) {
+        Map<String, String> sentences = deleted.of(runId).stream()
+                .collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
+        // earlier releases did not record a deletion
+        return jdbc.sql(
+                        """
+                        select a.CALL_PROC_INST_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_ACTINST a
+                        where a.ROOT_PROC_INST_ID_ = ? and a.CALL_PROC_INST_ID_ is not null
+                        and not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = a.CALL_PROC_INST_ID_)
+                        order by a.START_TIME_""")
+                .param(runId)
+                .query((row, index) -> sentences.getOrDefault(
+                        row.getString(1), "The history of the phase '%s' was deleted.".formatted(row.getString(2))))
+                .list();
     }
 
     /** Why the server that a run was to stop stayed on; empty if it did not. */
@@ -155,9 +195,9 @@ final class RunList {
             return RunState.running;
         }
         // REST and Cockpit set "externally terminated"; the Java API sets only a delete reason
-        boolean deleted = root.getDeleteReason() != null
+        boolean isDeleted = root.getDeleteReason() != null
                 || HistoricProcessInstance.STATE_EXTERNALLY_TERMINATED.equals(root.getState());
-        return deleted ? RunState.deleted : RunState.ended;
+        return isDeleted ? RunState.deleted : RunState.ended;
     }
 
     /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
@@ -188,7 +228,7 @@ final class RunList {
         String id = instance.getProcessDefinitionId();
         String name = Objects.requireNonNullElse(instance.getProcessDefinitionName(), key);
         Integer version = instance.getProcessDefinitionVersion();
-        return new RunbookVersion(id, key, name, version == null ? versionIn(id) : version);
+        return new RunbookVersion(id, key, name, version == null ? versionIn(id) : version, version == null);
     }
 
     /** Reads the version of a deleted definition from its id, which has the form {@code key:version:number}. */

@@ -1,5 +1,6 @@
 package io.quiesce.runs;
 
+import io.quiesce.runbooks.DeletedHistory;
 import io.quiesce.transcript.RefusedAttempts;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -13,17 +14,25 @@ final class RunPages {
     private static final int LATEST_ATTEMPTS = 200;
 
     private final RunReader reader;
+    private final RunList runs;
     private final RefusedAttempts attempts;
+    private final DeletedHistory deleted;
+    private final WholePlans plans;
 
-    RunPages(RunReader reader, RefusedAttempts attempts) {
+    RunPages(RunReader reader, RunList runs, RefusedAttempts attempts, DeletedHistory deleted, WholePlans plans) {
         this.reader = reader;
+        this.runs = runs;
         this.attempts = attempts;
+        this.deleted = deleted;
+        this.plans = plans;
     }
 
     @GetMapping("/runs/{rootId}")
     String run(@PathVariable String rootId, Model model, Visitor visitor) {
-        LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> runs.unknown(rootId));
         model.addAttribute("run", live.run());
+        model.addAttribute("missing", runs.deletedPhases(rootId));
+        model.addAttribute("hasPlan", plans.exists(rootId));
         model.addAttribute("answer", live.answer());
         model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
@@ -31,10 +40,19 @@ final class RunPages {
         return "run";
     }
 
-    /** Lists refused attempts outside any run, such as starts and deployments. A run's notes hold the others. */
+    /** The latest plan of a run, with no list cut. */
+    @GetMapping("/runs/{runId}/plan")
+    String plan(@PathVariable String runId, Model model) {
+        model.addAttribute("runId", runId);
+        model.addAttribute("title", "Plan: " + plans.whole(runId).path("title").asText());
+        return "plan";
+    }
+
+    /** Lists refused attempts outside any run, such as starts and deployments. Also lists deleted runs. */
     @GetMapping("/runs/refused")
     String refusedAttempts(Model model) {
         model.addAttribute("attempts", attempts.latest(LATEST_ATTEMPTS));
+        model.addAttribute("deletedRuns", deleted.latestRuns(LATEST_ATTEMPTS));
         return "refused";
     }
 }

@@ -18,6 +18,10 @@ final class RunRefused extends RuntimeException {
         return new RunRefused(HttpStatus.NOT_FOUND, "There is no %s '%s'.".formatted(what, id));
     }
 
+    static RunRefused deleted(String sentence) {
+        return new RunRefused(HttpStatus.NOT_FOUND, sentence);
+    }
+
     static RunRefused notAllowed(String sentence) {
         return new RunRefused(HttpStatus.FORBIDDEN, sentence);
     }

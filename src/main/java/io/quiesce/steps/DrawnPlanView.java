@@ -32,7 +32,8 @@ final class DrawnPlanView {
                     row.when(),
                     "",
                     hasStackSteps ? row.after() : "",
-                    false,
+                    List.of(),
+                    "",
                     row.forceful(),
                     "",
                     "");

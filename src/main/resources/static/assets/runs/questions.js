@@ -2,7 +2,8 @@
 // a task first.
 
 import { element, syncChildren, setText, show, showText } from './elements.js';
-import { fetchJson, RunSource } from './source.js';
+import { planFacts, planLists, planTitle } from './plan.js';
+import { fetchJson, RunSource, urlOf } from './source.js';
 import { loadStyle } from './vendored.js';
 import { clock, minute } from './words.js';
 
@@ -66,7 +67,8 @@ export class Questions {
   }
 
   async answer(question, values) {
-    const text = await this.source.post(['questions', question.task], values);
+    const text = await this.source.post(['questions', question.task], values,
+      question.plan ? { plan: question.plan.view.hash } : {});
     this.showMessage(text);
     this.onAnswered(text);
     await this.refresh();
@@ -92,7 +94,7 @@ export class Questions {
   }
 }
 
-// Repeats a plan's findings, except notes, above the buttons: whoever approves the plan accepts these risks.
+// Repeats the findings of a form, except notes, above the buttons.
 function risks(parts) {
   const grave = parts.flatMap(({ rows, severities }) =>
     rows.filter((_, index) => GRAVE_SEVERITIES.includes(severities[index])));
@@ -119,17 +121,19 @@ class Question {
           element('span', { class: 'ask-bubble', 'aria-hidden': 'true', text: '?' }), 'Waits for a person'),
         element('div', { class: 'ask-what' }, this.title, this.intro),
         this.advice),
-      this.choices, this.formHost, this.parts);
+      // A plan is read before it is answered.
+      ...(question.plan ? [this.parts, this.choices, this.formHost] : [this.choices, this.formHost, this.parts]));
   }
 
   // Rebuilds only what differs: somebody may be reading, or typing.
   update(question) {
     this.question = question;
-    setText(this.title, question.title);
+    setText(this.title, question.plan ? planTitle(question.plan.view) : question.title);
     const { person, groups, mayAnswer, choices, fields } = question;
     this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question)],
       () => this.showAdvice());
-    this.rebuildIfChanged('parts', question.parts, () => this.showParts());
+    this.rebuildIfChanged('parts', [question.parts, question.plan],
+      () => (question.plan ? this.showPlan() : this.showParts()));
     this.rebuildIfChanged('choices', [choices, fields, mayAnswer], () => this.showChoices());
   }
 
@@ -158,6 +162,20 @@ class Question {
     this.intro.replaceChildren(...paragraphs(startsWithText ? first.lines : []), ...risks(this.question.parts));
     this.parts.replaceChildren(...(startsWithText ? others : this.question.parts).map(renderPart));
     show(this.parts, this.parts.childElementCount > 0);
+  }
+
+  // The plan comes from the database. What an editor's form shows is set apart, because it may contradict the plan.
+  showPlan() {
+    const { plan: { view, whole, repeatedByForm }, parts } = this.question;
+    const formPart = part => (part.kind === 'table'
+      ? element('details', {}, element('summary', { text: part.label || 'Table' }), ...expandableTable(part))
+      : renderPart(part));
+    const ofForm = repeatedByForm || parts.length === 0 ? [] : [element('div', { class: 'ask-of-form' },
+      element('h3', { text: 'From the runbook\u2019s form. You approve the plan above, not this.' }),
+      ...parts.map(formPart))];
+    this.intro.replaceChildren(...planFacts(view));
+    this.parts.replaceChildren(planLists(view, urlOf(whole.slice(1))), ...ofForm);
+    this.host.classList.add('ask-plan');
   }
 
   showChoices() {
@@ -348,9 +366,12 @@ function troubleSentence(error) {
     : `The questions may be out of date: ${error.message}. Trying again.`;
 }
 
-function instruction({ question, mayAnswer, choices }) {
+function instruction({ question, mayAnswer, choices, plan }) {
   if (!mayAnswer) {
     return 'Somebody else has to answer.';
+  }
+  if (plan) {
+    return 'Read the plan, then answer below it.';
   }
   const isOwnRequest = question === 'Task_ConfirmForce' && choices.every(choice => choice.value === 'refuse');
   return isOwnRequest ? 'Call a second person.' : 'Answer below.';

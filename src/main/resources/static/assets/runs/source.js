@@ -40,9 +40,10 @@ export class RunSource {
   }
 
   // Returns the server's message.
-  async post(path, values = {}) {
+  async post(path, values = {}, query = {}) {
     const request = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(values) };
-    return (await fetchJson(this.address(...path), request)).text;
+    const url = Object.assign(new URL(this.address(...path)), { search: new URLSearchParams(query) });
+    return (await fetchJson(url.href, request)).text;
   }
 
   // The time up to which running steps are measured, in milliseconds since 1970.

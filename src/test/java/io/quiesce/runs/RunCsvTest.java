@@ -54,14 +54,28 @@ class RunCsvTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"=HYPERLINK(1)", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1"})
+    @ValueSource(strings = {"=HYPERLINK(1)", "+1", "-1", "@SUM(A1)", " =1", "\t1", "\r1", "\n1"})
     void noCellIsAFormula(String reason) {
         assertThat(RunCsv.withoutFormula(reason)).isEqualTo("'" + reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {";", "\t", "\r", "\n"})
+    void noPartOfACellIsAFormulaForASpreadsheetThatSplitsIt(String delimiter) {
+        assertThat(RunCsv.withoutFormula("ok|=1+1|x| @A1|\"-1".replace("|", delimiter)))
+                .isEqualTo("ok|'=1+1|x|' @A1|'\"-1".replace("|", delimiter));
+        assertThat(RunCsv.withoutFormula(delimiter + "=1")).endsWith(delimiter + "'=1");
+    }
+
+    @Test
+    void aReasonWithSemicolonsCarriesNoFormula() throws IOException {
+        assertThat(written("ok;=1+1;x")).contains(",ok;'=1+1;x,");
     }
 
     @Test
     void anOrdinaryCellStaysAsItIs() {
         assertThat(RunCsv.withoutFormula("1 - 2 = 3")).isEqualTo("1 - 2 = 3");
+        assertThat(RunCsv.withoutFormula("rack 1; row 2")).isEqualTo("rack 1; row 2");
         assertThat(RunCsv.withoutFormula("")).isEmpty();
     }
 }

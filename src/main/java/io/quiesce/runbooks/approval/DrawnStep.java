@@ -10,7 +10,8 @@ import java.util.List;
  * @param when the condition under which it runs
  * @param repeats how often it runs, in words
  * @param after the preceding step, if the row's position does not tell it
- * @param runAlready whether it ran before the approval
+ * @param settings its further inputs, each with its label
+ * @param status whether a step before the approval has run, in words
  * @param forceful whether it is reached only through a choice that a second person must confirm
  * @param mark how it differs from the shipped runbook: {@code added}, {@code changed} or {@code removed}
  * @param shipped what the shipped runbook has in place of a changed step
@@ -23,12 +24,14 @@ public record DrawnStep(
         String when,
         String repeats,
         String after,
-        boolean runAlready,
+        List<String> settings,
+        String status,
         boolean forceful,
         String mark,
         String shipped) {
 
     public DrawnStep {
         nodes = List.copyOf(nodes);
+        settings = List.copyOf(settings);
     }
 }

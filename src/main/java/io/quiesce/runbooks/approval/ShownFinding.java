@@ -21,4 +21,8 @@ public record ShownFinding(String severity, String importance, String subject, S
         String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return new ShownFinding(severity, importance, finding.subject(), finding.text());
     }
+
+    ShownFinding abridged() {
+        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text));
+    }
 }

@@ -1,14 +1,13 @@
 package io.quiesce.runbooks.approval;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.json.Json;
-import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The JSON of a {@link PlanView} with the plan's fingerprint, as it is stored in the body of a plan. Immutable. */
 public final class StoredView {
@@ -72,10 +71,10 @@ public final class StoredView {
      */
     public ObjectNode forForm(String runId) {
         ObjectNode view = shortened();
-        for (JsonNode finding : view.path("findings")) {
-            ((ObjectNode) finding)
-                    .put("text", Finding.abridged(finding.path("text").asText()));
-        }
+        ShownFinding[] findings = Json.read(SUBJECT, view.path("findings"), ShownFinding[].class);
+        view.set(
+                "findings",
+                Json.treeOf(Stream.of(findings).map(ShownFinding::abridged).toList()));
         view.path("steps").forEach(step -> ((ObjectNode) step).remove("drawn"));
         view.path("cut").forEachEntry((list, length) -> {
             String notice = "Not shown here, but covered by the approval: %s. The whole plan is at /runs/%s/plan"

@@ -10,6 +10,7 @@ export default {
     'scripts/after/after.js',
     'scripts/answer/answer.js',
     'scripts/live-run/live-run.js',
+    'scripts/plan/plan.js',
     'scripts/runs/runs.js',
     'scripts/start/start.js'
   ],
