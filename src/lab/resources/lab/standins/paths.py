@@ -7,6 +7,7 @@ DEVICES = ("/dev/null", "/dev/zero", "/dev/full", "/dev/stdin", "/dev/stdout", "
 MOUNTS = ("/proc/mounts", "/etc/mtab", "/proc/self/mounts")
 # On a VxVM node, these files mirror the state of the cluster.
 OF_THE_CLUSTER = ("/proc/swaps", "/var/lib/nfs", "/dev/vx")
+BOOT_ID = "/proc/sys/kernel/random/boot_id"
 UNMOUNTED = ".unmounted"
 FAULTED = ".faulted"
 
@@ -80,6 +81,8 @@ def _redirected(plain):
         return node_state.ROOT + "/proc/mounts"
     if plain == "/proc/uptime":
         _write_uptime()
+    elif plain == BOOT_ID:
+        _write_boot_id()
     elif any(is_inside(plain, each) for each in OF_THE_CLUSTER) and node_state.is_vxvm():
         import vx_programs
 
@@ -120,3 +123,14 @@ def _write_uptime():
     # Seeded as if it had been up for a day.
     up = 86400.0 if booted is None else node_state.now() - booted
     node_state.write_text(node_state.ROOT + "/proc/uptime", "%.2f %.2f\n" % (up, up * 3.9))
+
+
+def _write_boot_id():
+    """Derives a UUID from the node and the time of its last boot."""
+    import hashlib
+
+    boot = "%s %s" % (node_state.NODE, node_state.power().get("bootedAt"))
+    digits = hashlib.sha256(boot.encode()).hexdigest()
+    parts = (digits[:8], digits[8:12], digits[12:16], digits[16:20], digits[20:32])
+    os.makedirs(os.path.dirname(node_state.ROOT + BOOT_ID), exist_ok=True)
+    node_state.write_if_changed(node_state.ROOT + BOOT_ID, "-".join(parts) + "\n")

@@ -20,7 +20,7 @@ public final class Programs {
     private static final String ASSIGNMENT =
             "(?!PATH=)\\w+=(?:'[^']*'|\"(?:(?!\\$\\()[^\"\\\\`]|\\\\.)*+\"|[^\\s;&|(){}<>`'\"])*+";
 
-    private static final Pattern WORD = Pattern.compile(ASSIGNMENT + "|'[^']*'|\"(?:[^\"\\\\]|\\\\.)*\"|" + REDIRECTION
+    private static final Pattern WORD = Pattern.compile(ASSIGNMENT + "|'[^']*'|\"(?:[^\"\\\\]|\\\\.)*+\"|" + REDIRECTION
             + "|([;&|(){}\\n`]|\\$\\()|[^\\s;&|(){}<>`'\"]+");
 
     /** Matches a placeholder of a {@link FilledLine}. */

@@ -29,6 +29,9 @@ public record Identity(String node, String name, List<String> ids) {
             [ -n "$id" ] || id=$(cat /etc/machine-id 2>/dev/null)
             """;
 
+    /** A shell line that sets {@code $boot} to the kernel's id of the current boot; empty on a system without one. */
+    public static final String READ_BOOT_ID = "boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)\n";
+
     private static final String NO_ID =
             "The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read.";
 

@@ -38,12 +38,9 @@ public final class Leases {
         Optional<Lease> holder = of(lease.cluster());
         if (holder.isPresent()) {
             Lease held = holder.get();
-            if (isEffectUnknown(held.rootId())) {
-                throw LeaseHeld.effectUnknown(held, runbookName(held.runbook()));
-            }
-            if (runExists(held.rootId()) || isIn(held.rootId(), "cleaning")) {
-                throw new LeaseHeld(held, runbookName(held.runbook()));
-            }
+            refusalBy(held).ifPresent(refusal -> {
+                throw refusal;
+            });
             release(held.rootId());
             transcript.note(
                     lease.rootId(),
@@ -55,6 +52,16 @@ public final class Leases {
         } catch (DuplicateKeyException raced) {
             throw new LeaseHeld(lease.cluster());
         }
+    }
+
+    /** Returns why a lease keeps other runs out; empty if its run is gone and has left nothing behind. */
+    Optional<LeaseHeld> refusalBy(Lease held) {
+        if (isEffectUnknown(held.rootId())) {
+            return Optional.of(LeaseHeld.effectUnknown(held, runbookName(held.runbook())));
+        }
+        return runExists(held.rootId()) || isIn(held.rootId(), "cleaning")
+                ? Optional.of(new LeaseHeld(held, runbookName(held.runbook())))
+                : Optional.empty();
     }
 
     private void insert(Lease lease) {

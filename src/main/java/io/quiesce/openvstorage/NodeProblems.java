@@ -14,6 +14,8 @@ import java.util.TreeMap;
 /** Judges each node on its own: whether it answers, its role and release, clock, root disk and ALBA disks. */
 final class NodeProblems {
 
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
+
     /**
      * Below this much free space services stop: their logs and the ALBA proxy need some. Source:
      * outputstreamexception.md of openvstorage/ovs-documentation.
@@ -68,8 +70,8 @@ final class NodeProblems {
     }
 
     private void checkClock(Duration skew) {
-        if (skew.compareTo(SurveyFindings.CLOCK_LIMIT) > 0) {
-            String expected = "off by " + SurveyFindings.CLOCK_LIMIT.toSeconds() + " s at most";
+        if (skew.compareTo(MAX_CLOCK_SKEW) > 0) {
+            String expected = "off by " + MAX_CLOCK_SKEW.toSeconds() + " s at most";
             problems.add(fault(node, Subject.CLOCK, "off by at least " + skew.toSeconds() + " s", expected));
         }
     }

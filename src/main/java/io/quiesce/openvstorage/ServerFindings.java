@@ -32,12 +32,10 @@ public final class ServerFindings {
      *
      * @param stopMachines whether the server's virtual machines may be stopped; if not, a running machine blocks
      * @param quorum the verdict for this server from a live count of the Arakoon members
-     * @param engineHostIds the ids of the machine this engine runs on; see {@link SurveyFindings#of}
      */
-    public static List<Finding> of(
-            Survey survey, Target server, boolean stopMachines, QuorumVerdict quorum, Set<String> engineHostIds) {
+    public static List<Finding> of(Survey survey, Target server, boolean stopMachines, QuorumVerdict quorum) {
         ServerFindings rules = new ServerFindings(survey, server);
-        rules.findings.addAll(SurveyFindings.about(survey, server, engineHostIds));
+        rules.findings.addAll(SurveyFindings.about(survey, server));
         rules.checkRole();
         if (!stopMachines) {
             rules.checkNoMachineRuns();

@@ -8,23 +8,17 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Identity;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.VPool;
 import io.quiesce.plan.Finding;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides what a survey means for a shutdown, of the whole environment or of one server. Pure. */
 public final class SurveyFindings {
-
-    /** A larger clock offset needs consent. Services fail if the clock jumps far after the restart. */
-    static final Duration CLOCK_LIMIT = Duration.ofSeconds(5);
 
     /** Below this much free space on the root file system an operator is told. */
     static final int ROOT_FREE_PERCENT = 10;
@@ -37,15 +31,10 @@ public final class SurveyFindings {
         this.survey = survey;
     }
 
-    /**
-     * All findings, the gravest first.
-     *
-     * @param engineHostIds the ids of the machine this engine runs on: its {@code /etc/openvstorage_id} and
-     *     {@code /etc/machine-id}, if they exist; never addresses
-     */
-    public static List<Finding> of(Survey survey, Set<String> engineHostIds) {
+    /** All findings, the gravest first. Identity and clock belong to the host check of all stacks. */
+    public static List<Finding> of(Survey survey) {
         SurveyFindings rules = new SurveyFindings(survey);
-        rules.checkNodes(OpenVStorage.targets(survey.cluster()), survey.volumeSample(), engineHostIds);
+        rules.checkNodes(OpenVStorage.targets(survey.cluster()), survey.volumeSample());
         rules.checkThatAMasterExists();
         rules.checkArakoon();
         rules.checkRabbitMq();
@@ -53,19 +42,18 @@ public final class SurveyFindings {
     }
 
     /** Judges one server by itself. {@link ServerFindings} checks whether the other nodes can do without it. */
-    static List<Finding> about(Survey survey, Target server, Set<String> engineHostIds) {
+    static List<Finding> about(Survey survey, Target server) {
         SurveyFindings rules = new SurveyFindings(survey);
-        rules.checkNodes(List.of(server), survey.ownVolumes(server), engineHostIds);
+        rules.checkNodes(List.of(server), survey.ownVolumes(server));
         return rules.findings;
     }
 
-    private void checkNodes(List<Target> leaving, VolumeSample volumes, Set<String> engineHostIds) {
+    private void checkNodes(List<Target> leaving, VolumeSample volumes) {
         for (Target target : leaving) {
             checkAnswer(target);
             survey.factsOf(target).ifPresent(facts -> checkFacts(target.node(), facts));
             checkMachines(target);
         }
-        checkIdentities(leaving, engineHostIds);
         countRunningMachines(leaving);
         findings.addAll(VPoolFindings.of(survey, leaving, volumes));
     }
@@ -83,7 +71,6 @@ public final class SurveyFindings {
 
     private void checkFacts(String node, NodeFacts facts) {
         checkRelease(node, facts);
-        checkClock(node, facts.skew());
         checkRootDisk(node, facts.rootFreePercent());
         checkServices(node, facts.services());
         checkVPoolsAreInInventory(node, facts);
@@ -95,12 +82,6 @@ public final class SurveyFindings {
         if (facts.era() == ReleaseEra.UNKNOWN) {
             findings.add(
                     blocks(node, facts.hasEtcd() ? SurveySentences.ETCD_RELEASE : SurveySentences.UNKNOWN_RELEASE));
-        }
-    }
-
-    private void checkClock(String node, Duration skew) {
-        if (skew.compareTo(CLOCK_LIMIT) > 0) {
-            findings.add(needsConsent(node, SurveySentences.clockIsOff(skew)).ofKind("clock"));
         }
     }
 
@@ -139,16 +120,6 @@ public final class SurveyFindings {
         } else if (!node.roles().contains(facts.role().get())) {
             findings.add(needsConsent(node.name(), SurveySentences.otherRole(node.roles(), facts)));
         }
-    }
-
-    private void checkIdentities(List<Target> leaving, Set<String> engineHostIds) {
-        List<Identity> identities = new ArrayList<>();
-        survey.facts().forEach((target, facts) -> {
-            Stream<String> ids = Stream.concat(facts.machineId().stream(), facts.osId().stream());
-            identities.add(new Identity(target.node(), facts.hostname(), ids.toList()));
-        });
-        List<String> names = leaving.stream().map(Target::node).toList();
-        findings.addAll(Identity.beforeOff(identities, names, engineHostIds));
     }
 
     private void checkThatAMasterExists() {

@@ -8,7 +8,6 @@ import io.quiesce.openvstorage.RabbitState.BrokerStopped;
 import io.quiesce.openvstorage.RabbitState.Down;
 import io.quiesce.openvstorage.RabbitState.NotAllowed;
 import io.quiesce.plan.Naming;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -33,11 +32,6 @@ final class SurveySentences {
 
     static String nodeUnread(String why) {
         return "The node could not be looked at: " + why + ".";
-    }
-
-    static String clockIsOff(Duration skew) {
-        return "The clock is off by at least %d s; services may fail when it is set after the restart."
-                .formatted(skew.toSeconds());
     }
 
     static String littleSpace(int freePercent) {

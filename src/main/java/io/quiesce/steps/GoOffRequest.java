@@ -7,6 +7,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.PowerOff;
 import io.quiesce.hosts.PowerOff.PowerOffAnswer;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -27,14 +28,15 @@ public final class GoOffRequest {
 
     private final StillThere stillThere;
     private final Transcript transcript;
-    private final Retried retried;
+    private final Decisions decisions;
     private final EngineHost engineHost;
     private final FanOut fanOut;
 
-    GoOffRequest(StillThere stillThere, Transcript transcript, Retried retried, EngineHost engineHost, FanOut fanOut) {
+    GoOffRequest(
+            StillThere stillThere, Transcript transcript, Decisions decisions, EngineHost engineHost, FanOut fanOut) {
         this.stillThere = stillThere;
         this.transcript = transcript;
-        this.retried = retried;
+        this.decisions = decisions;
         this.engineHost = engineHost;
         this.fanOut = fanOut;
     }
@@ -64,7 +66,9 @@ public final class GoOffRequest {
         silent.removeIf(target -> askedBefore.contains(target.node()));
         Unheard unheard = silent.isEmpty()
                 ? new Unheard(Map.of(), List.of())
-                : Unheard.of(stillThere.ask(silent, assignment.runner()), retried.unclear(assignment.rootId(), step));
+                : Unheard.of(
+                        stillThere.ask(silent, assignment.runner()),
+                        decisions.retriedUnclear(assignment.rootId(), assignment.workId()));
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()

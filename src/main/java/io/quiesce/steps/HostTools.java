@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
  */
 @Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
 @Component
-public final class HostTools {
+final class HostTools {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final String WHAT = "the programs of a node";
@@ -46,7 +46,7 @@ public final class HostTools {
     }
 
     /** Returns a finding with a remedy for each unmet requirement. Other probes report the silent nodes. */
-    public List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
+    List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
             fanOut.over(nodes, target -> look(target, runner)).forEach((target, reading) -> reading.asOptional()

@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
@@ -96,13 +97,24 @@ public record LeaveOut(Set<String> names) {
         return names.contains(name);
     }
 
-    /** Returns a finding that needs consent for each node and application left out, in any stack. */
+    /** Says in what state a left-out node is. A person who counts on it must learn that it is off. */
+    static Finding ofNode(String node, Sighting sighting) {
+        if (sighting.answers()) {
+            return Finding.needsConsent(node, "This node is left out. It stays as it is, with all that runs there.");
+        }
+        String state = sighting.silence();
+        if (sighting.isProvedOff()) {
+            String text = "This node is left out, and it is off: %s. Nothing runs there that could take over.";
+            return Finding.needsConsent(node, text.formatted(state)).ofKind("left out, off");
+        }
+        String doubt = sighting.presence() == NodePresence.UP ? "it does not answer" : "it may be off";
+        String text = "This node is left out, and %s: %s. Do not count on anything that should run there.";
+        return Finding.needsConsent(node, text.formatted(doubt, state)).ofKind("left out, silent");
+    }
+
+    /** Returns a finding that needs consent for each application left out, in any stack. */
     List<Finding> findings(Cluster cluster) {
         List<Finding> findings = new ArrayList<>();
-        cluster.nodes().stream()
-                .filter(node -> has(node.name()))
-                .forEach(node -> findings.add(Finding.needsConsent(
-                        node.name(), "This node is left out. It stays as it is, with all that runs there.")));
         cluster.applications().stream()
                 .filter(application -> has(application.name()))
                 .forEach(application -> findings.add(Finding.needsConsent(

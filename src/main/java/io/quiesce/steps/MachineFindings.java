@@ -60,6 +60,11 @@ final class MachineFindings {
                 && (one.name().isEmpty() || other.name().isEmpty() || isCalled(one.name(), other.name()));
     }
 
+    /** @param holder the sentences that name the other run */
+    static String heldByAnotherRun(NodeMachine machine, String holder) {
+        return "The machine %s is also a node of another cluster. %s".formatted(description(machine), holder);
+    }
+
     static String description(NodeMachine machine) {
         String name = machine.name().isEmpty() ? "a machine without a name" : machine.name();
         return machine.id().isEmpty() ? name : name + " (" + machine.id() + ")";

@@ -7,84 +7,162 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
-import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.Identity;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
+import io.quiesce.hosts.RebootCommands;
+import io.quiesce.lease.MachineLocks;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
-import io.quiesce.plan.Finding;
-import io.quiesce.runbooks.DiagramFindings;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.SeenMachine;
+import io.quiesce.transcript.Transcript;
 import io.quiesce.work.ActGuard;
 import io.quiesce.work.Assignment;
+import io.quiesce.work.Described;
 import io.quiesce.work.Step;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
+import io.quiesce.work.StepRefused;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
-/** Verifies that the expected machine answers at a node's address: for each plan, and again before a step acts. */
-@Sends(value = "cat /etc/machine-id, hostname", source = "systemd 252, machine-id(5); hostname(1)", seen = "252")
+/**
+ * Proves before each change that the node is the approved machine, that no other run holds that machine, and that it
+ * has not rebooted unexpectedly. Before the first change of a step, all nodes of the run are checked for reboots.
+ */
 @Component
-public final class SameMachines implements ActGuard {
-
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
-
-    private static final String WHO = "uname -n\n" + Identity.READ_ID + "printf '%s\\n' \"$id\"\n";
+final class SameMachines implements ActGuard {
 
     private final NodeMachines machines;
-    private final Inventory inventory;
-    private final DiagramFindings diagrams;
+    private final MachineLocks locks;
+    private final Reboots reboots;
+    private final Plans plans;
+    private final Transcript transcript;
 
-    SameMachines(NodeMachines machines, Inventory inventory, DiagramFindings diagrams) {
-        this.diagrams = diagrams;
+    SameMachines(NodeMachines machines, MachineLocks locks, Reboots reboots, Plans plans, Transcript transcript) {
         this.machines = machines;
-        this.inventory = inventory;
-    }
-
-    /** Stores the machines that a survey saw. Returns the findings about them and about the run's diagram. */
-    public List<Finding> look(String rootId, String cluster, Collection<NodeMachine> seen) {
-        machines.keep(rootId, cluster, seen);
-        List<String> names = inventory.clusters().stream()
-                .flatMap(each -> each.nodes().stream())
-                .map(Node::name)
-                .toList();
-        List<Finding> findings = new ArrayList<>(MachineFindings.of(seen, names, machines.lastApproved(cluster)));
-        findings.addAll(diagrams.of(rootId));
-        return findings;
+        this.locks = locks;
+        this.reboots = reboots;
+        this.plans = plans;
+        this.transcript = transcript;
     }
 
     @Override
     public CommandRunner guarded(Assignment assignment, Step step) {
-        return guarded(assignment.rootId(), assignment.runner());
+        return new Guarded(assignment, canAsk(step));
     }
 
-    CommandRunner guarded(String rootId, CommandRunner runner) {
-        return new Guarded(rootId, runner);
+    /** Diagrams lead no failure of the clean-up or the health check to a person. The next step asks in their place. */
+    private static boolean canAsk(Step step) {
+        Described described = step.getClass().getAnnotation(Described.class);
+        return described != null && described.raisesStepFailed() && !described.refusesOnly();
     }
 
-    /** Looks once at each node before the first act on it. */
+    /** The runner of one round of a step, shared by the threads of its nodes. */
     private final class Guarded implements CommandRunner {
 
-        private final String rootId;
+        private final Assignment assignment;
+        private final String runId;
         private final CommandRunner runner;
-        private final Map<Target, Optional<CommandResult>> looked = new ConcurrentHashMap<>();
+        private final boolean canAsk;
 
-        Guarded(String rootId, CommandRunner runner) {
-            this.rootId = rootId;
-            this.runner = runner;
+        private boolean begun;
+        private boolean checksBoots;
+        private boolean hasSent;
+        private List<SeenMachine> rebooted = List.of();
+
+        Guarded(Assignment assignment, boolean canAsk) {
+            this.assignment = assignment;
+            this.runId = assignment.rootId();
+            this.runner = assignment.runner();
+            this.canAsk = canAsk;
         }
 
         @Override
         public CommandResult run(Target target, Command command) {
-            return command.kind().isAct()
-                    ? look(target).orElseGet(() -> runner.run(target, command))
-                    : runner.run(target, command);
+            if (!command.kind().isAct()) {
+                return runner.run(target, command);
+            }
+            begin(target.cluster());
+            Reading<SeenMachine> reading = MachineProbe.read(target, runner);
+            if (reading instanceof Reading.NotRead<SeenMachine> silent) {
+                return silent.result() instanceof NotStarted
+                        ? silent.result()
+                        : new NotStarted(Reason.BROKEN, silent.why());
+            }
+            SeenMachine seen = reading.orElseThrow();
+            return otherMachine(seen.machine())
+                    .or(() -> heldByAnotherRun(seen))
+                    .or(() -> unexpectedReboot(target, seen))
+                    .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
+                    .orElseGet(() -> send(target, command));
+        }
+
+        private synchronized void begin(String cluster) {
+            if (!begun) {
+                checksBoots = canAsk && !plans.approvers(List.of(runId)).isEmpty();
+                if (checksBoots && isFirstChangeOfStep()) {
+                    rebooted = reboots.unexpected(runId, cluster, runner);
+                }
+                begun = true;
+            }
+            askAboutReboots();
+        }
+
+        private boolean isFirstChangeOfStep() {
+            return transcript
+                    .lastRequest(runId, assignment.step(), assignment.since())
+                    .isEmpty();
+        }
+
+        private Optional<String> otherMachine(NodeMachine found) {
+            return Optional.ofNullable(machines.of(runId).get(found.node()))
+                    .filter(meant -> !MachineFindings.isSame(found, meant))
+                    .map(meant -> "another machine answers at this address: %s, expected %s"
+                            .formatted(MachineFindings.description(found), MachineFindings.description(meant)));
+        }
+
+        private Optional<String> heldByAnotherRun(SeenMachine seen) {
+            return Optional.ofNullable(locks.take(runId, List.of(seen)).get(seen.node()))
+                    .map(holder -> MachineFindings.heldByAnotherRun(seen.machine(), holder))
+                    .map(sentences -> sentences.replaceFirst("\\.$", ""));
+        }
+
+        /**
+         * Asks at once, unless changes may be under way on other nodes. The step has to see those to their end, so it
+         * only learns that this node was refused. The question then comes with its next try.
+         */
+        private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen) {
+            askAboutReboots();
+            if (!checksBoots || !reboots.isUnexpected(runId, seen)) {
+                hasSent = true;
+                return Optional.empty();
+            }
+            if (!hasSent) {
+                List<SeenMachine> all = reboots.unexpected(runId, target.cluster(), runner);
+                List<String> nodes = all.stream().map(SeenMachine::node).toList();
+                if (transcript.nodesWithOpenActs(runId).stream().allMatch(busy -> nodes.contains(busy.node()))) {
+                    rebooted = all;
+                }
+                askAboutReboots();
+            }
+            return Optional.of("it has rebooted since the plan was made, and this run did not ask for it");
+        }
+
+        private void askAboutReboots() {
+            if (!rebooted.isEmpty()) {
+                throw new StepRefused(Reboots.failure(rebooted));
+            }
+        }
+
+        private CommandResult send(Target target, Command command) {
+            boolean isNewRequest = RebootCommands.takesNodeDown(command) && reboots.request(runId, target.node());
+            CommandResult result = runner.run(target, command);
+            // a reboot may end its own command by a signal, which is no refusal
+            boolean refused = result instanceof NotStarted
+                    || (result instanceof Exited exited && !exited.ok() && exited.isAnswer());
+            if (isNewRequest && refused) {
+                reboots.withdrawRequest(runId, target.node());
+            }
+            return result;
         }
 
         @Override
@@ -95,41 +173,6 @@ public final class SameMachines implements ActGuard {
         @Override
         public CommandResult stop(Target target, String idPrefix) {
             return runner.stop(target, idPrefix);
-        }
-
-        /** Avoids {@code computeIfAbsent}: a hanging node would hold the map's lock and block other nodes. */
-        private Optional<CommandResult> look(Target target) {
-            Optional<CommandResult> before = looked.get(target);
-            if (before != null) {
-                return before;
-            }
-            Optional<CommandResult> now = obstacle(target);
-            looked.put(target, now);
-            return now;
-        }
-
-        private Optional<CommandResult> obstacle(Target target) {
-            NodeMachine meant = machines.of(rootId).get(target.node());
-            if (meant == null) {
-                return Optional.empty();
-            }
-            CommandResult result = runner.run(target, Command.read("which-machine", WHO, DEADLINE));
-            if (result instanceof NotStarted) {
-                return Optional.of(result);
-            }
-            if (!(result instanceof Exited exited)) {
-                return Optional.of(new NotStarted(Reason.BROKEN, Reading.endingText(result)));
-            }
-            List<String> lines = exited.out().lines();
-            String name = lines.isEmpty() ? "" : lines.get(0).strip();
-            String id = lines.size() > 1 ? lines.get(1).strip() : "";
-            NodeMachine found = new NodeMachine(target.node(), id, name);
-            if (MachineFindings.isSame(found, meant)) {
-                return Optional.empty();
-            }
-            String why = "another machine answers at this address: %s, expected %s"
-                    .formatted(MachineFindings.description(found), MachineFindings.description(meant));
-            return Optional.of(new NotStarted(Reason.WRONG_MACHINE, why));
         }
     }
 }

@@ -31,7 +31,7 @@ final class ShutDownHosts implements Step {
     private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
 
     /** The two steps at which a person can skip a host. */
-    static final Set<String> PHASE = Set.of(Step.nameOf(ShutDownHosts.class), Step.nameOf(WaitUntilHostsAreOff.class));
+    static final Set<String> PHASE = Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;

@@ -36,14 +36,14 @@ final class SurveyHosts implements PlanSurvey {
 
     private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
-    private final HostInspection inspection;
     private final ApprovedPlan plans;
+    private final HostCheck hosts;
 
-    SurveyHosts(ChosenNodes nodes, DeployedDiagram diagrams, HostInspection inspection, ApprovedPlan plans) {
+    SurveyHosts(ChosenNodes nodes, DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts) {
         this.nodes = nodes;
         this.diagrams = diagrams;
-        this.inspection = inspection;
         this.plans = plans;
+        this.hosts = hosts;
     }
 
     @Override
@@ -57,7 +57,7 @@ final class SurveyHosts implements PlanSurvey {
         RunScope scope = nodes.scope(rootId);
         Drawn drawn = diagrams.of(rootId);
         boolean mayBeOff = mayBeOff(assignment);
-        List<Finding> findings = inspection.findings(assignment, scope, drawn.acts(), mayBeOff);
+        List<Finding> findings = hosts.ofAllNodes(assignment, mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
         ShownPlan shown = plans.keep(rootId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));

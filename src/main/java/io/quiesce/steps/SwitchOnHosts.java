@@ -27,7 +27,7 @@ final class SwitchOnHosts implements Step {
     static final String BEAN = "switchOnHosts";
 
     /** The two steps at which a person can skip a host. */
-    static final Set<String> PHASE = Set.of(Step.nameOf(SwitchOnHosts.class), Step.nameOf(WaitUntilHostsAnswer.class));
+    static final Set<String> PHASE = Set.of(Step.beanOf(SwitchOnHosts.class), Step.beanOf(WaitUntilHostsAnswer.class));
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;

@@ -24,12 +24,15 @@ public final class SwitchOnRequest {
     private final StillThere stillThere;
     private final OwnControllers controllers;
     private final FanOut fanOut;
+    private final Reboots reboots;
 
-    SwitchOnRequest(Inventory inventory, StillThere stillThere, OwnControllers controllers, FanOut fanOut) {
+    SwitchOnRequest(
+            Inventory inventory, StillThere stillThere, OwnControllers controllers, FanOut fanOut, Reboots reboots) {
         this.inventory = inventory;
         this.stillThere = stillThere;
         this.controllers = controllers;
         this.fanOut = fanOut;
+        this.reboots = reboots;
     }
 
     /**
@@ -48,6 +51,11 @@ public final class SwitchOnRequest {
         }
         CommandRunner runner = assignment.runner();
         Map<Target, Sighting> sightings = stillThere.ask(targets, runner);
+        sightings.forEach((target, sighting) -> {
+            if (!sighting.answers()) {
+                reboots.awaitBoot(assignment.rootId(), target.node());
+            }
+        });
         List<Target> off = sightings.entrySet().stream()
                 .filter(entry -> entry.getValue().isProvedOff())
                 .map(Map.Entry::getKey)

@@ -12,10 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
-/** Polls at growing intervals. */
 @Described(
         name = "Wait until hosts answer",
         text = "The step waits until each of the chosen nodes runs commands again. It says nothing of their services.",
@@ -32,22 +30,16 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitUntilHostsAnswer implements Step {
 
-    private static final Duration SHORTEST = Duration.ofMillis(500);
-    private static final Duration LONGEST = Duration.ofSeconds(15);
-
     private final ChosenNodes nodes;
     private final RunValues records;
-    private final StillThere stillThere;
-    private final OwnControllers controllers;
     private final Clock clock;
+    private final PowerWait power;
 
-    WaitUntilHostsAnswer(
-            ChosenNodes nodes, RunValues records, StillThere stillThere, OwnControllers controllers, Clock clock) {
+    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, Clock clock, PowerWait power) {
         this.nodes = nodes;
         this.records = records;
-        this.stillThere = stillThere;
-        this.controllers = controllers;
         this.clock = clock;
+        this.power = power;
     }
 
     @Override
@@ -55,18 +47,10 @@ final class WaitUntilHostsAnswer implements Step {
         List<Target> chosen = nodes.withoutSkipped(assignment, SwitchOnHosts.PHASE);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
-        if (chosen.isEmpty()) {
-            return done;
-        }
-        Map<Target, String> silent = new TreeMap<>();
-        stillThere.ask(chosen, assignment.runner()).forEach((target, seen) -> {
-            if (seen.answers()) {
-                records.mayComeUp(assignment.rootId(), target.node());
-                controllers.cameUp(assignment.rootId(), target, assignment.runner());
-            } else {
-                silent.put(target, seen.silence());
-            }
-        });
+        Map<Target, String> silent = power.notUpYet(assignment, chosen);
+        chosen.stream()
+                .filter(target -> !silent.containsKey(target))
+                .forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
         if (silent.isEmpty()) {
             return done;
         }
@@ -74,7 +58,7 @@ final class WaitUntilHostsAnswer implements Step {
         Duration within = WrittenDuration.parse(assignment.inputs().getOrDefault("within", "PT15M"))
                 .orElse(Duration.ofMinutes(15));
         return waited.compareTo(within) < 0
-                ? Outcome.again(Pauses.after(waited, SHORTEST, LONGEST))
+                ? Outcome.again(PowerWait.pauseUntilUp(waited))
                 : Outcome.failed(Failures.onNodes(name(), silent, "The run goes on without these nodes."));
     }
 }

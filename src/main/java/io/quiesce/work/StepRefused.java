@@ -12,7 +12,7 @@ public final class StepRefused extends RuntimeException {
         this.failure = failure;
     }
 
-    Failure failure() {
+    public Failure failure() {
         return failure;
     }
 }

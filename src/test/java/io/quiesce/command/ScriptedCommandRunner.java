@@ -26,7 +26,8 @@ import java.util.regex.Pattern;
  * }</pre>
  *
  * <p>The rule added last that matches a line answers; a line that no rule matches is an error of the test. An act whose
- * id ran before is answered from memory, as a real node does.
+ * id ran before is answered from memory, as a real node does. The probe that precedes each change gets an empty answer
+ * and is not recorded, until a rule for {@code uname -n} exists.
  */
 public final class ScriptedCommandRunner implements CommandRunner {
 
@@ -48,6 +49,7 @@ public final class ScriptedCommandRunner implements CommandRunner {
     private final List<Named> stopped = new ArrayList<>();
     private final Map<Named, CommandResult> ended = new HashMap<>();
     private int leftAfterStop;
+    private boolean hasIdentities;
 
     /** Starts a rule for command lines that fully match this pattern, on any node. */
     public Answer when(String line) {
@@ -104,10 +106,16 @@ public final class ScriptedCommandRunner implements CommandRunner {
         /** Answers with this function, which runs on the caller's thread and may block. */
         public ScriptedCommandRunner by(BiFunction<Target, Command, CommandResult> answer) {
             synchronized (ScriptedCommandRunner.this) {
+                hasIdentities |= line.pattern().startsWith("uname -n");
                 rules.addFirst(new Rule(node, line, answer));
             }
             return ScriptedCommandRunner.this;
         }
+    }
+
+    /** Lets the probe that precedes each change go unanswered again, for the tests that share these nodes. */
+    public synchronized void forgetIdentities() {
+        hasIdentities = false;
     }
 
     /** How many processes {@link #stop} says are left. */
@@ -125,6 +133,9 @@ public final class ScriptedCommandRunner implements CommandRunner {
             CommandResult before = act ? ended.get(name) : null;
             if (before != null) {
                 return before;
+            }
+            if (command.id().contains("which-machine") && !hasIdentities) {
+                return new Exited(0, Output.EMPTY, Output.EMPTY);
             }
             asked.add(new Asked(target, command));
             rule = rules.stream()

@@ -7,15 +7,17 @@ import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /** The stored state of controllers in a database of its own, together with the leases and the transcript. */
 public final class ControllersInMemory {
 
+    private final DataSource database;
     private final JdbcClient jdbc;
     private final Transcript transcript;
 
     ControllersInMemory(String url) {
-        DataSource database = PlansInMemory.migrated(url);
+        database = PlansInMemory.migrated(url);
         jdbc = JdbcClient.create(database);
         transcript = PlansInMemory.transcript(database, Clock.systemUTC());
     }
@@ -35,6 +37,22 @@ public final class ControllersInMemory {
     public Leases leases() {
         DefaultListableBeanFactory noEngine = new DefaultListableBeanFactory();
         return new Leases(jdbc, transcript, noEngine.getBeanProvider(RepositoryService.class));
+    }
+
+    public NodeBoots boots() {
+        return new NodeBoots(jdbc, transcript);
+    }
+
+    public NodeMachines machines() {
+        return new NodeMachines(jdbc, Clock.systemUTC(), transcript);
+    }
+
+    public Plans plans() {
+        return new Plans(jdbc, Clock.systemUTC(), transcript);
+    }
+
+    public MachineLocks locks() {
+        return new MachineLocks(jdbc, new DataSourceTransactionManager(database), leases(), transcript);
     }
 
     /** Gives a run the lease on this cluster. */

@@ -22,10 +22,9 @@ class ServerFindingsTest {
     private final SurveyBuilder survey = new SurveyBuilder();
     private boolean stopMachines = true;
     private QuorumVerdict quorum = ALLOWED;
-    private Set<String> engineHostIds = Set.of();
 
     private List<Finding> findings(String server) {
-        return ServerFindings.of(survey.build(), at(server), stopMachines, quorum, engineHostIds);
+        return ServerFindings.of(survey.build(), at(server), stopMachines, quorum);
     }
 
     private List<String> blocking(String server) {
@@ -68,14 +67,6 @@ class ServerFindingsTest {
                 .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
                 .extracting(Finding::subject)
                 .containsExactly("e2");
-    }
-
-    @Test
-    void keepsTheEnginesOwnHostOnline() {
-        engineHostIds = Set.of("id-e1");
-
-        assertThat(blocking("e1")).anySatisfy(text -> assertThat(text).contains("Quiesce itself runs on this node"));
-        assertThat(blocking("e2")).isEmpty();
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.quiesce.inventory.Node;
 import io.quiesce.openvstorage.Fixtures.SurveyBuilder;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ class SurveyFindingsTest {
     private final SurveyBuilder survey = new SurveyBuilder();
 
     private List<Finding> findings() {
-        return SurveyFindings.of(survey.build(), Set.of("engine-host"));
+        return SurveyFindings.of(survey.build());
     }
 
     private void says(FindingSeverity severity, String subject, String... parts) {
@@ -70,40 +69,6 @@ class SurveyFindingsTest {
         survey.nodes.remove("b2");
 
         says(FindingSeverity.BLOCKS, "b2", "was not looked at");
-    }
-
-    @Test
-    void twoNamesForOneMachineBlock() {
-        survey.nodes.get("e2").machineId = Optional.of("id-e1");
-
-        says(FindingSeverity.BLOCKS, "e1, e2", "one and the same machine", "id-e1");
-    }
-
-    @Test
-    void clonedMachinesThatShareAnIdAreNotOne() {
-        survey.nodes.get("e2").machineId = Optional.of("id-e1");
-        survey.nodes.get("e1").hostname = "storage-e1";
-        survey.nodes.get("e2").hostname = "storage-e2";
-
-        assertThat(findings()).isEmpty();
-    }
-
-    @Test
-    void aNodeWithoutAnIdentityBlocks() {
-        survey.nodes.get("m2").machineId = Optional.empty();
-
-        says(FindingSeverity.BLOCKS, "m2", "does not say who it is");
-    }
-
-    @Test
-    void theEnginesOwnMachineBlocksByEitherIdentity() {
-        survey.nodes.get("e1").osId = Optional.of("engine-host");
-
-        says(FindingSeverity.BLOCKS, "e1", "Quiesce itself runs on this node");
-
-        survey.nodes.get("e1").osId = Optional.empty();
-        survey.nodes.get("e1").machineId = Optional.of("engine-host");
-        says(FindingSeverity.BLOCKS, "e1", "Quiesce itself runs on this node");
     }
 
     @Test
@@ -366,15 +331,6 @@ class SurveyFindingsTest {
     }
 
     @Test
-    void aClockThatIsOffNeedsConsent() {
-        survey.nodes.get("e1").skew = Duration.ofSeconds(5);
-        assertThat(findings()).isEmpty();
-
-        survey.nodes.get("e1").skew = Duration.ofMillis(5001);
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "clock");
-    }
-
-    @Test
     void aRootDiskThatIsNearlyFullInforms() {
         survey.nodes.get("e1").rootFree = 10;
         assertThat(findings()).isEmpty();
@@ -386,7 +342,7 @@ class SurveyFindingsTest {
     @Test
     void theGravestComesFirst() {
         survey.nodes.get("e1").rootFree = 1;
-        survey.nodes.get("e1").skew = Duration.ofHours(1);
+        survey.off.add(at("e1"));
         survey.readings.put(new Target("ovs", "m3"), unreachable());
 
         assertThat(findings())
@@ -416,8 +372,7 @@ class SurveyFindingsTest {
                 s.disks(),
                 s.off());
 
-        assertThat(SurveyFindings.of(overIpv6, Set.of("engine-host")))
-                .singleElement()
-                .satisfies(f -> assertThat(f.kind()).isEqualTo("clients [2001:db8:0:0:0:0:0:9]"));
+        assertThat(SurveyFindings.of(overIpv6)).singleElement().satisfies(f -> assertThat(f.kind())
+                .isEqualTo("clients [2001:db8:0:0:0:0:0:9]"));
     }
 }

@@ -59,6 +59,9 @@ final class ApprovedRun {
             inventory,
             kept.leases(),
             kept.transcript());
+    final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
+    final PowerWait power =
+            new PowerWait(stillThere, controllers, reboots, settings, kept.transcript(), Clock.systemUTC());
     final AnyPlan plans = plans();
 
     private String lastFailed = "";
@@ -101,8 +104,12 @@ final class ApprovedRun {
 
     /** Records a person's decision to skip a failure of the step that failed last. */
     void skip(Failure failure) {
+        decide("skip", failure);
+    }
+
+    void decide(String choice, Failure failure) {
         AnsweredTask task = new AnsweredTask(ID, ID, "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
         DecisionScope scope = new DecisionScope(lastFailed, Set.copyOf(failure.objects()));
-        decisions.record(new Answer(task, "olga", "skip", "as the test says", "{}", scope, Optional.empty()));
+        decisions.record(new Answer(task, "olga", choice, "as the test says", "{}", scope, Optional.empty()));
     }
 }

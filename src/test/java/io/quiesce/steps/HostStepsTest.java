@@ -68,21 +68,13 @@ class HostStepsTest {
                 new GoOffRequest(
                         run.stillThere,
                         run.kept.transcript(),
-                        new Retried(run.kept.transcript()),
+                        run.decisions,
                         new EngineHost(folder.resolve("machine-id")),
                         run.fanOut));
     }
 
     private Outcome waitUntilOff() {
-        return new WaitUntilHostsAreOff(
-                        run.nodes,
-                        run.records,
-                        run.settings,
-                        run.stillThere,
-                        run.controllers,
-                        run.kept.transcript(),
-                        Clock.systemUTC())
-                .run(run.assignment(Instant.now()));
+        return new WaitUntilHostsAreOff(run.nodes, run.records, run.power).run(run.assignment(Instant.now()));
     }
 
     private void approved(NodeMachine... seen) {
@@ -141,7 +133,7 @@ class HostStepsTest {
         SwitchOnHosts switchOn = new SwitchOnHosts(
                 run.plans,
                 run.nodes,
-                new SwitchOnRequest(run.inventory, run.stillThere, run.controllers, run.fanOut),
+                new SwitchOnRequest(run.inventory, run.stillThere, run.controllers, run.fanOut, run.reboots),
                 run.records,
                 run.kept.transcript());
         run.records.wentOff(ID, "p2");
@@ -150,7 +142,7 @@ class HostStepsTest {
         run.skip(run.fails(switchOn).failure());
 
         assertThat(switchOn.run(run.assignment(Instant.now()))).isEqualTo(Outcome.done());
-        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, run.stillThere, run.controllers, Clock.systemUTC())
+        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, Clock.systemUTC(), run.power)
                         .run(run.assignment(Instant.now())))
                 .isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
         assertThat(run.records.off(ID))

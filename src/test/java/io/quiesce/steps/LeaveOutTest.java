@@ -2,8 +2,14 @@ package io.quiesce.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.Output;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.power.PowerState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -38,5 +44,22 @@ class LeaveOutTest {
         assertThat(refusal("n2")).contains("The run is about the node 'n2', so it cannot be left out.");
         assertThat(LeaveOut.of("n1,n2,n3").refusal(CLUSTER, Optional.empty()))
                 .hasValueSatisfying(why -> assertThat(why).startsWith("All nodes"));
+    }
+
+    @Test
+    void onlyANodeThatAnswersStaysWithAllThatRunsThere() {
+        NotStarted closed = new NotStarted(Reason.REFUSED, "connection refused");
+        Finding up = LeaveOut.ofNode("n1", new Sighting(new Exited(0, Output.EMPTY, Output.EMPTY), Optional.empty()));
+        Finding off = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.Off())));
+        Finding withoutBmc = LeaveOut.ofNode("n1", new Sighting(closed, Optional.empty()));
+        Finding hanging = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.On())));
+
+        assertThat(up.text()).contains("stays as it is");
+        assertThat(off.text()).contains("it is off").doesNotContain("stays as it is");
+        assertThat(withoutBmc.text()).contains("may be off").doesNotContain("stays as it is");
+        assertThat(hanging.text()).contains("its power is still on").doesNotContain("off");
+        assertThat(List.of(off, withoutBmc, hanging))
+                .as("findings that need another approval")
+                .noneMatch(up::covers);
     }
 }

@@ -3,7 +3,6 @@ package io.quiesce.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
@@ -41,7 +40,6 @@ class RenewOldPlanTest {
     private final Clock clock = time.withZone(ZoneOffset.UTC);
     private final Plans plans = PlansInMemory.plans(database, clock);
     private final NodeMachines machines = PlansInMemory.machines(database, clock);
-    private final SameMachines same = new SameMachines(machines, new Inventory(List.of()), run -> List.of());
 
     /** Storing a plan needs neither leases nor an engine. */
     private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
@@ -67,7 +65,9 @@ class RenewOldPlanTest {
         @Override
         public Outcome run(Assignment assignment) {
             times++;
-            List<Finding> findings = same.look("run", "ovs", List.of(new NodeMachine("e1", id, "e1")));
+            List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
+            machines.keep("run", "ovs", seen);
+            List<Finding> findings = MachineFindings.of(seen, List.of(), machines.lastApproved("ovs"));
             ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, view(machine));
             return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
         }

@@ -103,8 +103,8 @@ class TakeOverIT extends EngineWithToldSteps {
         // the thread that lost its work is interrupted
         hang.awaitInterrupted();
         assertThat(texts(jdbc, "select distinct command_id from command where root_id = ? order by 1", run))
-                .hasSize(2)
-                .allMatch(id -> id.endsWith(".n1.look") || id.endsWith(".n1.touch"));
+                .extracting(id -> id.substring(id.indexOf(".n1.")))
+                .containsExactly(".n1.look", ".n1.touch", ".n1.which-machine");
         assertThat(nodes.lines()).filteredOn("touch taken-over"::equals).hasSize(1);
         assertThat(nodes.lines()).filteredOn("cat taken-over"::equals).hasSize(2);
     }
@@ -425,7 +425,7 @@ class TakeOverIT extends EngineWithToldSteps {
         });
         runs.awaitOver(run);
 
-        String id = text(jdbc, "select command_id from command where root_id = ?", run);
+        String id = text(jdbc, "select command_id from command where root_id = ? and kind = 'act'", run);
         await().atMost(PATIENCE).until(() -> nodes.forgotten().contains(new Named(node, id)));
     }
 

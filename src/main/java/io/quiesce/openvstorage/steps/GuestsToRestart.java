@@ -1,7 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.FanOut;
-import io.quiesce.command.NodePresence;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.MachineListing;
@@ -11,11 +10,13 @@ import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.VirtualMachine;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.Sighting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,7 +26,7 @@ import java.util.function.Function;
  * Starts and checks the virtual machines that ran before the shutdown, and no others. Nodes are handled in parallel,
  * the machines of one node in sequence. A machine that has moved and is active on another node is left alone. That
  * machine is still defined on its old node, and must never run twice. For the same reason no machine is started
- * while a node is neither down nor readable.
+ * while a node cannot be read, unless its BMC says that it is off.
  *
  * @param byNode the names of the machines, by the node that they ran on
  * @param nodes all nodes of the plan, since a machine may have moved to any of them
@@ -51,15 +52,27 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
         return byNode.isEmpty();
     }
 
-    /** Starts each machine that does not run. Returns the problems by node. */
-    Map<Target, String> start(VirtualMachines libvirt, FanOut fanOut) {
+    /**
+     * Starts each machine that does not run. Returns the problems by node.
+     *
+     * @param sight finds out the state of the nodes that cannot be read
+     */
+    Map<Target, String> start(
+            VirtualMachines libvirt, FanOut fanOut, Function<List<Target>, Map<Target, Sighting>> sight) {
         Map<Target, Reading<MachineListing>> listings = listings(libvirt, fanOut);
+        List<Target> notListed = listings.entrySet().stream()
+                .filter(listing -> listing.getValue() instanceof Reading.NotRead<?>)
+                .map(Map.Entry::getKey)
+                .toList();
         List<String> unread = new ArrayList<>();
-        listings.forEach((target, listing) -> {
-            if (listing instanceof Reading.NotRead<?> failed && NodePresence.of(failed.result()) != NodePresence.DOWN) {
-                unread.add(target.node());
-            }
-        });
+        if (!notListed.isEmpty()) {
+            sight.apply(notListed).forEach((target, sighting) -> {
+                if (!sighting.isProvedOff()) {
+                    String why = sighting.answers() ? "its guests cannot be listed" : sighting.silence();
+                    unread.add("%s (%s)".formatted(target.node(), why));
+                }
+            });
+        }
         return onEachNode(listings, fanOut, expected -> start(libvirt, expected, unread));
     }
 
@@ -130,15 +143,20 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     /** Gives up on the node after a start that gets no answer. The next start would hang as well. */
     private static List<String> start(VirtualMachines libvirt, ExpectedMachines expected, List<String> unread) {
         List<String> problems = new ArrayList<>();
-        for (String name : expected.names()) {
-            VirtualMachine machine = expected.now().get(name);
-            if (machine != null && machine.state().runs()) {
-                continue;
-            }
-            if (!unread.isEmpty()) {
-                problems.add(name + " was not started: it may run on " + Naming.all(unread) + ", which cannot be read");
-                continue;
-            }
+        List<String> stopped = expected.names().stream()
+                .filter(name -> Optional.ofNullable(expected.now().get(name))
+                        .filter(machine -> machine.state().runs())
+                        .isEmpty())
+                .toList();
+        if (!unread.isEmpty() && !stopped.isEmpty()) {
+            return List.of("%s %s not started, since no BMC confirms that %s %s off, and a guest must never run twice"
+                    .formatted(
+                            Naming.all(stopped),
+                            Naming.verb(stopped.size(), "was", "were"),
+                            Naming.all(unread),
+                            Naming.verb(unread.size(), "is", "are")));
+        }
+        for (String name : stopped) {
             Reading<MachineStart> start = Reading.readable(() -> libvirt.start(expected.node(), name));
             if (start instanceof Reading.NotRead<MachineStart> failed) {
                 problems.add(name + ": " + failed.why() + "; no other was tried after it");

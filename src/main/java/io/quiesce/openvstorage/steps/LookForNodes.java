@@ -13,9 +13,8 @@ import io.quiesce.plan.Moments;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.AwaitedNodeRow;
 import io.quiesce.steps.NodesView;
-import io.quiesce.steps.OwnControllers;
-import io.quiesce.steps.Pauses;
-import io.quiesce.steps.StillThere;
+import io.quiesce.steps.PowerWait;
+import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.InputKind;
@@ -56,21 +55,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookForNodes implements Step {
 
-    private static final Duration SHORTEST = Duration.ofMillis(500);
-    private static final Duration LONGEST = Duration.ofSeconds(15);
-
     private final ApprovedPlan plans;
-    private final StillThere stillThere;
-    private final OwnControllers controllers;
     private final FanOut fanOut;
     private final Clock clock;
+    private final PowerWait power;
+    private final Transcript transcript;
 
-    LookForNodes(ApprovedPlan plans, StillThere stillThere, OwnControllers controllers, FanOut fanOut, Clock clock) {
+    LookForNodes(ApprovedPlan plans, FanOut fanOut, Clock clock, PowerWait power, Transcript transcript) {
         this.plans = plans;
-        this.stillThere = stillThere;
-        this.controllers = controllers;
         this.fanOut = fanOut;
         this.clock = clock;
+        this.power = power;
+        this.transcript = transcript;
     }
 
     @Override
@@ -83,23 +79,20 @@ final class LookForNodes implements Step {
         String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
                 headline, Durations.text(waited), Moments.text(Instant.now(clock)), List.copyOf(missing.values()));
+        transcript.recordList(assignment.workId(), NodesView.NAME, view.silent());
         return Outcome.done(
-                Map.of("nodesUp", missing.isEmpty(), "nextLook", pause(waited).toString()), Map.of("nodes", view));
+                Map.of(
+                        "nodesUp",
+                        missing.isEmpty(),
+                        "nextLook",
+                        PowerWait.pauseUntilUp(waited).toString()),
+                Map.of("nodes", view));
     }
 
     private Map<Target, AwaitedNodeRow> missingNodes(
             List<Target> targets, String group, Set<String> oldProblems, Assignment assignment) {
         Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
-        if (targets.isEmpty()) {
-            return missing;
-        }
-        stillThere.ask(targets, assignment.runner()).forEach((target, sighting) -> {
-            if (sighting.answers()) {
-                controllers.cameUp(assignment.rootId(), target, assignment.runner());
-            } else {
-                missing.put(target, row(target, sighting.silence(), false));
-            }
-        });
+        power.notUpYet(assignment, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
         List<Target> up =
                 targets.stream().filter(target -> !missing.containsKey(target)).toList();
         if (!up.isEmpty() && !group.equals("extras")) {
@@ -125,10 +118,5 @@ final class LookForNodes implements Step {
         return group.equals("masters")
                 ? FirstStage.obstacleOfMaster(basics)
                 : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);
-    }
-
-    /** A tenth of the time waited so far, within bounds. */
-    static Duration pause(Duration waited) {
-        return Pauses.after(waited, SHORTEST, LONGEST);
     }
 }

@@ -8,6 +8,7 @@ import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.DrainSettings;
 import io.quiesce.steps.GoOffRequest;
 import io.quiesce.steps.OwnControllers;
+import io.quiesce.steps.PowerWait;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Failure;
@@ -88,7 +89,7 @@ final class PowerOffNodes implements Step {
         Optional<Owed> owed = gate.owed(assignment, plan, going);
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
         if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
-            return Outcome.again(WaitUntilDown.pause(waited));
+            return Outcome.again(PowerWait.pauseUntilOff(waited));
         }
         if (owed.isPresent()) {
             // if a person skips this failure, the run goes on without these nodes

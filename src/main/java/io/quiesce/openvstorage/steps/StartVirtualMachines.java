@@ -5,6 +5,7 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.VirtualMachines;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.steps.Failures;
+import io.quiesce.steps.StillThere;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -25,10 +26,12 @@ final class StartVirtualMachines implements Step {
 
     private final ApprovedPlan plans;
     private final FanOut fanOut;
+    private final StillThere stillThere;
 
-    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut) {
+    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut, StillThere stillThere) {
         this.plans = plans;
         this.fanOut = fanOut;
+        this.stillThere = stillThere;
     }
 
     @Override
@@ -38,7 +41,8 @@ final class StartVirtualMachines implements Step {
         if (machines.isEmpty()) {
             return Outcome.done();
         }
-        Map<Target, String> problems = machines.start(new VirtualMachines(assignment.runner()), fanOut);
+        Map<Target, String> problems = machines.start(
+                new VirtualMachines(assignment.runner()), fanOut, nodes -> stillThere.ask(nodes, assignment.runner()));
         return problems.isEmpty()
                 ? Outcome.done()
                 : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));

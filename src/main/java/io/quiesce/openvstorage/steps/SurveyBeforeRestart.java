@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.RestartFindings;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.HostCheck;
 import io.quiesce.steps.OwnControllers;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
@@ -44,6 +45,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final StillThere stillThere;
     private final OwnControllers controllers;
     private final ApprovedPlan plans;
+    private final HostCheck hosts;
 
     SurveyBeforeRestart(
             Leases leases,
@@ -51,13 +53,15 @@ final class SurveyBeforeRestart implements PlanSurvey {
             LastShutdown lastShutdown,
             StillThere stillThere,
             OwnControllers controllers,
-            ApprovedPlan plans) {
+            ApprovedPlan plans,
+            HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.lastShutdown = lastShutdown;
         this.stillThere = stillThere;
         this.controllers = controllers;
         this.plans = plans;
+        this.hosts = hosts;
     }
 
     @Override
@@ -70,17 +74,19 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Lease lease = leases.ofRun(assignment.rootId());
         Cluster cluster = inventory.require(lease.cluster());
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
-        stillThere
-                .ask(OpenVStorage.targets(cluster), assignment.runner())
-                .forEach((target, seen) ->
-                        states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state())));
+        List<String> answering = new ArrayList<>();
+        stillThere.ask(OpenVStorage.targets(cluster), assignment.runner()).forEach((target, seen) -> {
+            states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
+            if (seen.answers()) {
+                answering.add(target.node());
+            }
+        });
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         RestartPlan plan = RestartPlan.of(cluster, before);
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
         findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
-        SurveyedRestart surveyed =
-                new SurveyedRestart(plan, findings.stream().sorted().toList());
+        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, assignment, answering, List.of()));
         ShownPlan shown = plans.keep(
                 assignment.rootId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
         return Outcome.done(

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps;
 
+import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.VPool;
@@ -10,7 +11,7 @@ import io.quiesce.openvstorage.Survey;
 import io.quiesce.openvstorage.SurveyFindings;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.EngineHost;
+import io.quiesce.steps.HostCheck;
 import io.quiesce.steps.LeaveOut;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
@@ -41,22 +42,14 @@ final class SurveyEnvironment implements PlanSurvey {
     private final Inventory inventory;
     private final EnvironmentLook look;
     private final ApprovedPlan plans;
-    private final EngineHost engineHost;
-    private final EnvironmentHostFindings hostFindings;
+    private final HostCheck hosts;
 
-    SurveyEnvironment(
-            Leases leases,
-            Inventory inventory,
-            EnvironmentLook look,
-            ApprovedPlan plans,
-            EngineHost engineHost,
-            EnvironmentHostFindings hostFindings) {
+    SurveyEnvironment(Leases leases, Inventory inventory, EnvironmentLook look, ApprovedPlan plans, HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
         this.plans = plans;
-        this.engineHost = engineHost;
-        this.hostFindings = hostFindings;
+        this.hosts = hosts;
     }
 
     @Override
@@ -71,13 +64,15 @@ final class SurveyEnvironment implements PlanSurvey {
         Survey survey = look.survey(cluster, assignment.runner());
         ShutdownPlan whole =
                 ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
-        List<Finding> findings = hostFindings.addTo(SurveyFindings.of(survey, engineHost.ids()), survey, assignment);
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
         Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
         leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
         ShutdownPlan plan = whole.without(leftOut);
-        SurveyedShutdown surveyed =
-                SurveyedShutdown.of(plan, LeftOutOfPlan.findings(whole, findings, vpools, leftOut), survey);
+        List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofStack, assignment, answering, cluster.nodeNames());
+        SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
         ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();
         return Outcome.done(

@@ -12,7 +12,7 @@ import io.quiesce.openvstorage.Survey;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.ApprovedPlan;
-import io.quiesce.steps.EngineHost;
+import io.quiesce.steps.HostCheck;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
 import io.quiesce.transcript.Transcript;
@@ -45,25 +45,22 @@ final class SurveyServer implements PlanSurvey {
     private final Inventory inventory;
     private final EnvironmentLook look;
     private final ApprovedPlan plans;
-    private final EngineHost engineHost;
     private final Transcript transcript;
-    private final EnvironmentHostFindings hostFindings;
+    private final HostCheck hosts;
 
     SurveyServer(
             Leases leases,
             Inventory inventory,
             EnvironmentLook look,
             ApprovedPlan plans,
-            EngineHost engineHost,
             Transcript transcript,
-            EnvironmentHostFindings hostFindings) {
+            HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
         this.plans = plans;
-        this.engineHost = engineHost;
         this.transcript = transcript;
-        this.hostFindings = hostFindings;
+        this.hosts = hosts;
     }
 
     @Override
@@ -80,8 +77,10 @@ final class SurveyServer implements PlanSurvey {
         Survey survey = look.survey(cluster, assignment.runner());
         QuorumVerdict quorum = MasterCount.without(server, survey);
         boolean stopsMachines = lease.setting("vms").equals("stop");
-        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum, engineHost.ids());
-        List<Finding> findings = hostFindings.addTo(ofServer, survey, assignment);
+        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofServer, assignment, answering, List.of(server.node()));
         SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
         ShownPlan shown = plans.keep(rootId, plan, this, ShutdownWording.view(lease, plan));
         String obstacles = obstacles(findings, server);

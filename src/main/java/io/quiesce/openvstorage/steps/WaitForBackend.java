@@ -7,6 +7,7 @@ import io.quiesce.openvstorage.FirstStage;
 import io.quiesce.openvstorage.NodeLook;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.PowerWait;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
@@ -55,7 +56,7 @@ final class WaitForBackend implements Step {
         Map<String, String> obstacles = obstaclesByNode(plan, assignment);
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
         if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
-            return Outcome.again(LookForNodes.pause(waited));
+            return Outcome.again(PowerWait.pauseUntilUp(waited));
         }
         obstacles.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
         return Outcome.done();

@@ -8,6 +8,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Moments;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.HostCheck;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
 import io.quiesce.vxvm.Actor;
@@ -41,7 +42,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
     private final ClusterMembers members;
     private final LeaveRecords records;
     private final ApprovedPlan plans;
-    private final MemberMachineFindings machines;
+    private final HostCheck hosts;
 
     SurveyBeforeRejoin(
             Leases leases,
@@ -49,13 +50,13 @@ final class SurveyBeforeRejoin implements PlanSurvey {
             ClusterMembers members,
             LeaveRecords records,
             ApprovedPlan plans,
-            MemberMachineFindings machines) {
+            HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.members = members;
         this.records = records;
         this.plans = plans;
-        this.machines = machines;
+        this.hosts = hosts;
     }
 
     @Override
@@ -72,8 +73,11 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
-        SurveyedRejoin surveyed =
-                new SurveyedRejoin(plan, machines.addedTo(findings, assignment, cluster.name(), looks.values()));
+        List<String> answering = looks.values().stream()
+                .flatMap(look -> look.asOptional().stream())
+                .map(Member::node)
+                .toList();
+        SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, assignment, answering, List.of()));
         ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }

@@ -8,7 +8,9 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.plan.Finding;
 import io.quiesce.steps.ApprovedPlan;
+import io.quiesce.steps.HostCheck;
 import io.quiesce.steps.PlanSurvey;
 import io.quiesce.steps.ShownPlan;
 import io.quiesce.vxvm.LeaveFindings;
@@ -21,12 +23,12 @@ import io.quiesce.vxvm.Openness;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
@@ -46,19 +48,14 @@ final class SurveyMember implements PlanSurvey {
     private final Inventory inventory;
     private final ClusterMembers members;
     private final ApprovedPlan plans;
-    private final MemberMachineFindings machines;
+    private final HostCheck hosts;
 
-    SurveyMember(
-            Leases leases,
-            Inventory inventory,
-            ClusterMembers members,
-            ApprovedPlan plans,
-            MemberMachineFindings machines) {
+    SurveyMember(Leases leases, Inventory inventory, ClusterMembers members, ApprovedPlan plans, HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.members = members;
         this.plans = plans;
-        this.machines = machines;
+        this.hosts = hosts;
     }
 
     @Override
@@ -74,10 +71,12 @@ final class SurveyMember implements PlanSurvey {
         LeaveSurvey survey = survey(assignment, cluster, node);
         LeavePlan plan =
                 LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
-        List<Reading<Member>> looks = new ArrayList<>(survey.others().values());
-        looks.add(survey.leaving());
-        SurveyedLeave surveyed = new SurveyedLeave(
-                plan, machines.addedTo(LeaveFindings.of(cluster, survey, plan), assignment, cluster.name(), looks));
+        List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
+                .flatMap(look -> look.asOptional().stream())
+                .map(Member::node)
+                .toList();
+        List<Finding> findings = hosts.addTo(LeaveFindings.of(cluster, survey, plan), assignment, answering, List.of());
+        SurveyedLeave surveyed = new SurveyedLeave(plan, findings);
         ShownPlan shown =
                 plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));

@@ -2,16 +2,26 @@ package io.quiesce.openvstorage.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
+import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.MachineToStart;
 import io.quiesce.openvstorage.RestartPlan;
 import io.quiesce.openvstorage.VirtualMachines;
+import io.quiesce.power.PowerState;
+import io.quiesce.steps.Sighting;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class GuestsToRestartTest {
 
@@ -22,6 +32,18 @@ class GuestsToRestartTest {
     private final FanOut fanOut = new FanOut(Runnable::run, 1);
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private final VirtualMachines machines = new VirtualMachines(nodes);
+
+    /** What is known of the nodes whose guests cannot be listed. */
+    private Sighting unlisted = silent(Reason.UNREACHABLE, new PowerState.Off());
+
+    private static Sighting silent(Reason reason, PowerState... power) {
+        return new Sighting(
+                new NotStarted(reason, "no answer"), Stream.of(power).findFirst());
+    }
+
+    private Map<Target, Sighting> sight(List<Target> targets) {
+        return targets.stream().collect(Collectors.toMap(target -> target, target -> unlisted));
+    }
 
     private static GuestsToRestart ran(MachineToStart... all) {
         return GuestsToRestart.of(
@@ -62,7 +84,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 shut off"));
         nodes.when(".*virsh .*start .*").prints("tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
 
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
         assertThat(startsOn("e2")).containsExactly("web02");
@@ -73,7 +95,7 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 idle"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
 
-        assertThat(THREE.start(machines, fanOut)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
 
@@ -84,7 +106,7 @@ class GuestsToRestartTest {
         isStarted("web01", "tried 1\nshut off\nerror: Failed to start domain web01\nerror: Failed to open file\n");
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut))
+        assertThat(THREE.start(machines, fanOut, this::sight))
                 .isEqualTo(Map.of(E1, "web01 was not started: Failed to start domain web01; Failed to open file"));
         assertThat(startsOn("e1")).containsExactly("web01", "files01");
     }
@@ -96,7 +118,7 @@ class GuestsToRestartTest {
         isStarted("web01", "is paused\n");
         isStarted("files01", "unknown error: failed to get domain 'files01'\n");
 
-        assertThat(THREE.start(machines, fanOut))
+        assertThat(THREE.start(machines, fanOut, this::sight))
                 .containsEntry(E1, "web01 is paused, so it cannot be started; files01 is not there any more")
                 .hasEntrySatisfying(E2, why -> assertThat(why).contains("UNREACHABLE"));
     }
@@ -107,7 +129,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("web01", "tried 137\nshut off\n");
 
-        assertThat(THREE.start(machines, fanOut)).hasEntrySatisfying(E1, why -> assertThat(why)
+        assertThat(THREE.start(machines, fanOut, this::sight)).hasEntrySatisfying(E1, why -> assertThat(why)
                 .contains("web01: libvirt did not finish the start", "no other was tried"));
         assertThat(startsOn("e1")).containsExactly("web01");
     }
@@ -117,10 +139,10 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 shut off"));
         nodes.when("e2", LIST).prints(listed("web02 running"));
         isStarted("files01", "tried 1\nshut off\nerror: no\n");
-        THREE.start(machines, fanOut);
+        THREE.start(machines, fanOut, this::sight);
         isStarted("files01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
         assertThat(startsOn("e1")).containsExactly("files01", "files01");
     }
 
@@ -141,22 +163,35 @@ class GuestsToRestartTest {
                 .prints(listed("web01 shut off", "files01 running").replaceFirst("\n\\|State", uuid));
         nodes.when("e2", LIST).prints(listed("web01 paused", "web02 running").replaceFirst("\n\\|State", uuid));
 
-        assertThat(THREE.start(machines, fanOut)).isEmpty();
+        assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
         assertThat(THREE.notRunning(machines, fanOut)).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
 
     /** Guests go on running when the connection to their node breaks. */
-    @Test
-    void startsNoMachineThatMayRunOnANodeThatCannotBeRead() {
+    @ParameterizedTest
+    @MethodSource("nodesThatMayHavePower")
+    void startsNoMachineThatMayRunOnANodeThatCannotBeRead(Sighting sighting) {
+        unlisted = sighting;
         nodes.when("e1", LIST).prints(listed("web01 shut off", "files01 running"));
-        nodes.when("e2", LIST).losesTheLine();
+        nodes.when("e2", LIST).answers(sighting.probe());
         isStarted("web01", "tried 0\nrunning\n");
 
-        Map<Target, String> problems = THREE.start(machines, fanOut);
+        Map<Target, String> problems = THREE.start(machines, fanOut, this::sight);
 
         assertThat(startsOn("e1")).isEmpty();
         assertThat(problems.get(E1)).contains("web01 was not started", "e2").doesNotContain("files01");
+    }
+
+    static Stream<Sighting> nodesThatMayHavePower() {
+        return Stream.of(
+                silent(Reason.REFUSED, new PowerState.On()),
+                silent(Reason.UNREACHABLE, new PowerState.On()),
+                silent(Reason.SILENT, new PowerState.Changing(PowerState.Towards.OFF)),
+                silent(Reason.UNREACHABLE, new PowerState.PowerUnknown("no answer")),
+                silent(Reason.REFUSED),
+                silent(Reason.UNREACHABLE),
+                new Sighting(new ConnectionLost("cut", Output.EMPTY, Output.EMPTY), Optional.empty()));
     }
 
     @Test
@@ -165,7 +200,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).isNotStarted(Reason.UNREACHABLE);
         isStarted("web01", "tried 0\nrunning\n");
 
-        assertThat(THREE.start(machines, fanOut)).containsOnlyKeys(E2);
+        assertThat(THREE.start(machines, fanOut, this::sight)).containsOnlyKeys(E2);
         assertThat(startsOn("e1")).containsExactly("web01");
     }
 
@@ -173,7 +208,7 @@ class GuestsToRestartTest {
     void aNodeWithoutLibvirtRunsNone() {
         nodes.when(LIST).prints("@nfs 0\n@list 127\n|timeout: failed to run command 'virsh'\n@end 0\n");
 
-        assertThat(ran(new MachineToStart("e2", "web02")).start(machines, fanOut))
+        assertThat(ran(new MachineToStart("e2", "web02")).start(machines, fanOut, this::sight))
                 .isEqualTo(Map.of(E2, "there is no virsh on the node"));
     }
 

@@ -8,27 +8,35 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
+import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sections;
+import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
+import io.quiesce.hosts.Identity;
 import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.SeenMachine;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.rules.DrawnAct;
-import io.quiesce.steps.HostLook.InspectedHost;
+import io.quiesce.steps.HostProbe.InspectedHost;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HostInspectionTest {
+class HostCheckTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final NodeMachine MACHINE = new NodeMachine("n1", "4711", "n1");
@@ -39,13 +47,13 @@ class HostInspectionTest {
 
     @Test
     void aRealShellSaysWhichProgramsItLacks() throws IOException {
-        Process shell = new ProcessBuilder("sh", "-c", HostLook.script(Set.of("sh", "no-such-program", "cd"))).start();
+        Process shell = new ProcessBuilder("sh", "-c", HostProbe.script(Set.of("sh", "no-such-program", "cd"))).start();
         String said = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        InspectedHost seen = HostLook.parse("n1", sections(said), Instant.now(), Instant.now());
+        InspectedHost seen = HostProbe.parse("n1", sections(said), Instant.now(), Instant.now());
 
         assertThat(seen.lacks()).containsExactly("no-such-program");
-        assertThat(seen.machine().name()).isNotEmpty();
+        assertThat(seen.identity().name()).isNotEmpty();
         assertThat(seen.skew()).isLessThan(Duration.ofSeconds(5));
     }
 
@@ -55,14 +63,38 @@ class HostInspectionTest {
         Sections said = sections("@name 0\n|n1\n@id 1\n@clock 0\n|%d\n@end 0\n"
                 .formatted(NOON.plusSeconds(ahead).getEpochSecond()));
 
-        assertThat(HostLook.parse("n1", said, NOON, NOON.plusSeconds(2)).skew()).isEqualTo(Duration.ofSeconds(off));
+        assertThat(HostProbe.parse("n1", said, NOON, NOON.plusSeconds(2)).skew())
+                .isEqualTo(Duration.ofSeconds(off));
     }
 
     @Test
     void aHostWithoutATimeIsNotRead() {
         assertThatThrownBy(() ->
-                        HostLook.parse("n1", sections("@name 0\n|n1\n@id 1\n@clock 1\n|no\n@end 0\n"), NOON, NOON))
+                        HostProbe.parse("n1", sections("@name 0\n|n1\n@id 1\n@clock 1\n|no\n@end 0\n"), NOON, NOON))
                 .isInstanceOf(Unreadable.class);
+    }
+
+    @Test
+    void aHostIsKnownByItsStacksIdAndByItsSystemsId(@TempDir Path folder) {
+        PretendedHost host = new PretendedHost(folder)
+                .program("uname", "echo storage1")
+                .file("/etc/openvstorage_id", "3K6zCllKaoL5gXUY")
+                .file("/etc/machine-id", "engine-host\n")
+                .file("/proc/sys/kernel/random/boot_id", "boot-1\n");
+        Target node = new Target("ovs", "m1");
+
+        InspectedHost seen = new HostProbe(new FanOut(Runnable::run, 1), Clock.systemUTC())
+                .at(List.of(node), Map.of(), host)
+                .get(node)
+                .orElseThrow();
+
+        assertThat(seen.seen())
+                .isEqualTo(new SeenMachine(new NodeMachine("m1", "3K6zCllKaoL5gXUY", "storage1"), "boot-1"))
+                .as("what the guard reads before a change")
+                .isEqualTo(MachineProbe.read(node, host).orElseThrow());
+        assertThat(Identity.beforeOff(List.of(seen.identity()), Set.of("m1"), Set.of("engine-host")))
+                .extracting(Finding::severity)
+                .containsExactly(FindingSeverity.BLOCKS);
     }
 
     @Test
@@ -70,25 +102,25 @@ class HostInspectionTest {
         Reading<InspectedHost> silent =
                 new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
 
-        assertThat(HostInspection.findingsOf("n1", silent, false))
+        assertThat(HostCheck.findingsOf("n1", silent, false))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.BLOCKS);
-        assertThat(HostInspection.findingsOf("n1", silent, true))
+        assertThat(HostCheck.findingsOf("n1", silent, true))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.INFORMS);
     }
 
     @Test
     void aWrongClockNeedsConsentAndAProgramThatSeemsToBeMissingNone() {
-        assertThat(HostInspection.findingsOf("n1", read(Duration.ofSeconds(5)), false))
+        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(5)), false))
                 .isEmpty();
-        assertThat(HostInspection.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false))
+        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.NEEDS_CONSENT, FindingSeverity.INFORMS);
     }
 
     private static Reading<InspectedHost> read(Duration skew, String... lacks) {
-        return new Reading.Read<>(new InspectedHost(MACHINE, skew, List.of(lacks)));
+        return new Reading.Read<>(new InspectedHost(new SeenMachine(MACHINE, "boot-1"), "", skew, List.of(lacks)));
     }
 
     @Test
@@ -96,8 +128,8 @@ class HostInspectionTest {
         DrawnAct off = PlanFixtures.act("Off", "shutDownHosts", Map.of("nodes", "extra, n3"));
         DrawnAct on = PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "all"));
 
-        assertThat(HostInspection.goingOff(List.of(off, on), whole(TEST_OVS))).containsExactly("n2", "n3");
-        assertThat(HostInspection.goingOff(List.of(on), whole(TEST_OVS))).isEmpty();
+        assertThat(HostCheck.goingOff(List.of(off, on), whole(TEST_OVS))).containsExactly("n2", "n3");
+        assertThat(HostCheck.goingOff(List.of(on), whole(TEST_OVS))).isEmpty();
     }
 
     @Test
@@ -107,7 +139,7 @@ class HostInspectionTest {
                 "runCommand",
                 Map.of("nodes", "extra", "command", "systemctl stop x", "before", "ceph -s", "askOn", "master"));
 
-        assertThat(HostInspection.programs(List.of(stop), whole(TEST_OVS)))
+        assertThat(HostCheck.programs(List.of(stop), whole(TEST_OVS)))
                 .isEqualTo(Map.of("n2", Set.of("systemctl"), "n1", Set.of("ceph")));
     }
 }

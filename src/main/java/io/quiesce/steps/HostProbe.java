@@ -12,6 +12,7 @@ import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.hosts.Identity;
 import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.SeenMachine;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,20 +21,24 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Reads the identity, the clock and the missing programs of hosts of any stack. */
+/** Reads the identity, the boot id, the clock and the missing programs of hosts of any stack. */
 @Sends(value = "date +%s, uname -n", source = "POSIX; date +%s is GNU coreutils 9.1, date(1)", seen = "9.1")
+@Sends(value = "cat /proc/sys/kernel/random/boot_id", source = "Linux man-pages 6.03, random(4)", seen = "6.1")
 @Component
-final class HostLook {
+final class HostProbe {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final String WHAT = "a host";
 
-    private static final String LOOK = Identity.READ_ID
-            + """
+    private static final String PROBES =
+            """
             section name uname -n
             section id printf '%s\\n' "$id"
+            section os-id printf '%s\\n' "$(cat /etc/machine-id 2>/dev/null)"
+            section boot printf '%s\\n' "$boot"
             section clock date +%s
             lacks() { for name; do command -v "$name" >/dev/null || echo "$name"; done; }
             """;
@@ -41,7 +46,7 @@ final class HostLook {
     private final FanOut fanOut;
     private final Clock clock;
 
-    HostLook(FanOut fanOut, Clock clock) {
+    HostProbe(FanOut fanOut, Clock clock) {
         this.fanOut = fanOut;
         this.clock = clock;
     }
@@ -49,17 +54,29 @@ final class HostLook {
     /**
      * A host that answered.
      *
+     * @param osId its {@code /etc/machine-id}, which a stack may hide with an id of its own; empty if there is none
      * @param skew how far its clock is off at the least
      * @param lacks programs that it does not have
      */
-    record InspectedHost(NodeMachine machine, Duration skew, List<String> lacks) {}
+    record InspectedHost(SeenMachine seen, String osId, Duration skew, List<String> lacks) {
+
+        Identity identity() {
+            NodeMachine machine = seen.machine();
+            List<String> ids =
+                    Stream.of(machine.id(), osId).filter(id -> !id.isEmpty()).toList();
+            return new Identity(machine.node(), machine.name(), ids);
+        }
+    }
 
     /** @param programs the required programs, by node name */
     Map<Target, Reading<InspectedHost>> at(
             Collection<Target> targets, Map<String, Set<String>> programs, CommandRunner runner) {
-        return fanOut.over(
-                targets,
-                target -> Reading.readable(() -> at(target, programs.getOrDefault(target.node(), Set.of()), runner)));
+        return targets.isEmpty()
+                ? Map.of()
+                : fanOut.over(
+                        targets,
+                        target -> Reading.readable(
+                                () -> at(target, programs.getOrDefault(target.node(), Set.of()), runner)));
     }
 
     private Reading<InspectedHost> at(Target target, Set<String> programs, CommandRunner runner) {
@@ -73,7 +90,7 @@ final class HostLook {
     static String script(Set<String> programs) {
         String lacks =
                 programs.isEmpty() ? "" : "section lacks " + CommandLine.of("lacks", List.copyOf(programs)) + "\n";
-        return Sections.PRELUDE + LOOK + lacks + Sections.END;
+        return Sections.PRELUDE + Identity.READ_ID + Identity.READ_BOOT_ID + PROBES + lacks + Sections.END;
     }
 
     static InspectedHost parse(String node, Sections sections, Instant before, Instant after) {
@@ -88,7 +105,10 @@ final class HostLook {
                 .filter(section -> section.name().equals("lacks"))
                 .flatMap(section -> section.lines().stream())
                 .toList();
-        return new InspectedHost(new NodeMachine(node, id, name), skew(hostTime, before, after), lacks);
+        String bootId = sections.find("boot").map(Section::firstLine).orElse("");
+        String osId = sections.find("os-id").map(Section::firstLine).orElse("");
+        return new InspectedHost(
+                new SeenMachine(new NodeMachine(node, id, name), bootId), osId, skew(hostTime, before, after), lacks);
     }
 
     /** Returns a lower bound. The host reports whole seconds, read at some time between request and response. */

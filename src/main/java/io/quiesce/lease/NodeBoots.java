@@ -1,0 +1,77 @@
+package io.quiesce.lease;
+
+import io.quiesce.transcript.Transcript;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores the boot of each node that a run relies on. The rows go with the lease. Thread-safe; call it outside a
+ * transaction.
+ */
+@Component
+public final class NodeBoots {
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+
+    NodeBoots(JdbcClient jdbc, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+    }
+
+    /** A boot, and whether the run has told the node to reboot or to shut down during it. */
+    public record KnownBoot(String id, boolean rebootRequested) {}
+
+    /** Returns the known boots by node. */
+    public Map<String, KnownBoot> of(String runId) {
+        Map<String, KnownBoot> boots = new TreeMap<>();
+        jdbc.sql("select node, boot_id, reboot_requested from node_boot where root_id = ?")
+                .param(runId)
+                .query(row -> {
+                    boots.put(row.getString(1), new KnownBoot(row.getString(2), row.getBoolean(3)));
+                });
+        return boots;
+    }
+
+    /** Stores the boot, unless the run knows one of this node already or the system has no boot id. */
+    public void keepFirst(String runId, SeenMachine seen) {
+        if (seen.bootId().isEmpty()) {
+            return;
+        }
+        String sql =
+                """
+                insert into node_boot (root_id, node, boot_id, reboot_requested)
+                select root_id, ?, ?, false from lease l
+                where root_id = ? and not exists (select 1 from node_boot where root_id = l.root_id and node = ?)""";
+        try {
+            update(sql, seen.node(), seen.bootId(), runId, seen.node());
+        } catch (DuplicateKeyException raced) {
+            // a parallel branch saw the node first, and its boot counts
+        }
+    }
+
+    /** Makes this boot the known one, which uses up a request to reboot. */
+    public void replace(String runId, SeenMachine seen) {
+        String sql =
+                """
+                update node_boot set boot_id = ?, reboot_requested = false
+                where root_id = ? and node = ? and boot_id <> ?""";
+        update(sql, seen.bootId(), runId, seen.node(), seen.bootId());
+    }
+
+    public void setRebootRequested(String runId, String node, boolean requested) {
+        update("update node_boot set reboot_requested = ? where root_id = ? and node = ?", requested, runId, node);
+    }
+
+    /** Forgets the node's boot, so that the next one that the run sees counts as the first. */
+    public void forget(String runId, String node) {
+        update("delete from node_boot where root_id = ? and node = ?", runId, node);
+    }
+
+    private void update(String sql, Object... values) {
+        transcript.write(() -> jdbc.sql(sql).params(values).update());
+    }
+}
