@@ -8,6 +8,9 @@
 #   paths       ~ is the home of the user who runs Quiesce; a relative path starts in the folder of this file
 #   durations   500ms, 10s, 2m, 1h 30m, or ISO 8601 (PT10S)
 #   passwords   never stand in here: this file only says where they are read
+#   quotes      a value that begins with '!' needs quotes around all of it: YAML would take the '!' for a tag
+#   limits      4 MiB, 20,000 nodes, 50 levels of nesting, 100,000 aliases, 100,000 characters in one word or comment,
+#               and 500,000 keys and values, counting what aliases stand for
 
 quiesce:
 
@@ -116,12 +119,17 @@ quiesce:
         - { name: vx3, address: 10.0.2.3, roles: [member] }
       # What uses shared volumes and is not managed by VCS. A run that takes a node out of the cluster halts what runs
       # there, in this order, and starts it in the opposite order when the node is back. The lines are run by a shell of
-      # the node, as the user of ssh, or as root with `sudo: true`. All three are needed.
+      # the node, as the user of ssh, or as root with `sudo: true`. All three are needed. They run in the
+      # locale of the node. {{name}} in a line is filled from the cluster's facts; write it outside quotes.
       applications:
         - name: reporting
           running: pgrep -u report -x reportd     # exits 0 while it runs here, 1 while it does not
           halt: service reportd stop
-          start: service reportd start
+          start: service reportd start            # must return: a server that stays in the foreground needs nohup … &
+          nodes: [vx1, vx2]                       # names or roles of the nodes where it may run; default: every node
+          timeout: 20m                            # how long its halt or start may take before a person is asked; default
+                                                  # 10m in the VxVM runbooks (quiesce.vxvm.done-within), otherwise 5m
+                                                  # (quiesce.drain.down-within)
         - name: nightly-export
           running: systemctl --quiet is-active nightly-export
           halt: systemctl stop nightly-export

@@ -1,13 +1,25 @@
 package io.quiesce.inventory;
 
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+
 /**
- * A program that uses shared volumes and that no cluster monitor manages. A shell on the node runs its command lines
- * verbatim.
+ * A program that uses shared volumes and that no cluster monitor manages. A shell on the node runs its command lines,
+ * in which the cluster's facts are filled in already.
  *
  * @param name unique in the cluster
  * @param running a command line that exits with 0 if the application runs on the node, and with 1 if not
+ * @param nodes the names of the nodes where it may run; absent if that is every node
+ * @param timeout how long a halt or a start may take before a person is asked; absent for the step's default
  */
-public record Application(String name, String running, String halt, String start) {
+public record Application(
+        String name,
+        String running,
+        String halt,
+        String start,
+        Optional<Set<String>> nodes,
+        Optional<Duration> timeout) {
 
     static final String EXPECTED_LINE = "a command line for a shell of the node, on one line";
 
@@ -16,6 +28,16 @@ public record Application(String name, String running, String halt, String start
         requireLine(name, "running", running);
         requireLine(name, "halt", halt);
         requireLine(name, "start", start);
+        nodes = nodes.map(Set::copyOf);
+    }
+
+    /** An application that may run on every node, with the default timeout. */
+    public Application(String name, String running, String halt, String start) {
+        this(name, running, halt, start, Optional.empty(), Optional.empty());
+    }
+
+    public boolean mayRunOn(String node) {
+        return nodes.map(names -> names.contains(node)).orElse(true);
     }
 
     static boolean isLine(String text) {

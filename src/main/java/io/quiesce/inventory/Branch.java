@@ -2,11 +2,13 @@ package io.quiesce.inventory;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.yaml.snakeyaml.error.Mark;
@@ -55,7 +57,7 @@ record Branch(String path, Node node, List<FaultInInventory> faults) {
             wrong(expected);
             return Map.of();
         }
-        List<String> keys = Fields.keys(mapping);
+        Set<String> keys = new LinkedHashSet<>(Fields.keys(mapping));
         Fields fields = new Fields(this, mapping.getValue(), keys);
         Map<String, Branch> entries = new LinkedHashMap<>();
         keys.forEach(key -> fields.require(key, expected).ifPresent(value -> entries.put(key, value)));
@@ -81,6 +83,11 @@ record Branch(String path, Node node, List<FaultInInventory> faults) {
             wrong("an empty list", expected);
         }
         return items(expected);
+    }
+
+    /** Reads a list that is not empty, or a single value as a list of one. */
+    List<Branch> oneOrMore(String expected) {
+        return node instanceof SequenceNode ? atLeastOneItem(expected) : List.of(this);
     }
 
     /** Reads a non-blank scalar. Any other value gives a fault. */

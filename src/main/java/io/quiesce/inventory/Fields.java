@@ -1,5 +1,6 @@
 package io.quiesce.inventory;
 
+import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ final class Fields {
     private final Branch owner;
     private final Map<String, Branch> byKey = new LinkedHashMap<>();
 
-    Fields(Branch owner, List<NodeTuple> tuples, List<String> knownKeys) {
+    Fields(Branch owner, List<NodeTuple> tuples, Collection<String> knownKeys) {
         this.owner = owner;
         addOwn(tuples, knownKeys);
         addMerged(tuples, knownKeys, new IdentityHashMap<>());
@@ -58,6 +59,11 @@ final class Fields {
             missing(key, expected);
         }
         return found;
+    }
+
+    /** Like {@link #get}, for a key whose default must not replace a forgotten value: an empty key is a fault. */
+    Optional<Branch> requireIfPresent(String key, String expected) {
+        return has(key) ? require(key, expected) : Optional.empty();
     }
 
     /** Parses the value of a key that may be absent, see {@link Branch#read}. */
@@ -100,7 +106,7 @@ final class Fields {
         return owner;
     }
 
-    private void addOwn(List<NodeTuple> tuples, List<String> knownKeys) {
+    private void addOwn(List<NodeTuple> tuples, Collection<String> knownKeys) {
         for (NodeTuple tuple : tuples) {
             if (isMerge(tuple)) {
                 continue;
@@ -118,7 +124,8 @@ final class Fields {
     }
 
     /** The map's own keys override merged ones. An unknown merged key is ignored without a fault. */
-    private void addMerged(List<NodeTuple> tuples, List<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
+    private void addMerged(
+            List<NodeTuple> tuples, Collection<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
         for (NodeTuple tuple : tuples) {
             if (isMerge(tuple)) {
                 Node value = tuple.getValueNode();
@@ -128,7 +135,7 @@ final class Fields {
         }
     }
 
-    private void merge(Node source, List<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
+    private void merge(Node source, Collection<String> knownKeys, IdentityHashMap<Node, Boolean> visited) {
         if (!(source instanceof MappingNode map)) {
             child("<<", source).wrong("a map to merge, named by its *alias");
         } else if (visited.put(map, true) == null) {
@@ -155,7 +162,7 @@ final class Fields {
         return tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "?";
     }
 
-    private static String suggestion(String key, List<String> knownKeys) {
+    private static String suggestion(String key, Collection<String> knownKeys) {
         return Names.nearest(key, knownKeys)
                 .map(nearest -> nearest + " (did you mean that?)")
                 .orElseGet(() -> "one of " + String.join(", ", knownKeys));

@@ -1,7 +1,7 @@
 package io.quiesce.inventory;
 
 import java.io.IOException;
-import java.io.StringReader;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -15,9 +15,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -34,8 +31,10 @@ public final class InventoryFile {
 
     private static final Pattern ODD_BLANK = Pattern.compile("[\\p{Zs}&&[^ ]]");
 
-    /** Allows several aliases for each of 2,000 nodes. Without a limit, nested aliases could blow up a small file. */
-    private static final int MOST_ALIASES = 10_000;
+    static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /** The remedy for an inventory that is too large. */
+    static final String SPLIT = "divide the clusters among several installations of Quiesce";
 
     private InventoryFile() {}
 
@@ -65,8 +64,12 @@ public final class InventoryFile {
     }
 
     private static Optional<Node> tree(Path file, List<FaultInInventory> faults) {
-        try {
-            return tree(text(file), faults);
+        try (InputStream input = Files.newInputStream(file)) {
+            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+            if (bytes.length <= MAX_BYTES) {
+                return tree(text(bytes), faults);
+            }
+            faults.add(faultOfFile("larger than %d MiB".formatted(MAX_BYTES >> 20), "no more than that: " + SPLIT));
         } catch (NoSuchFileException missing) {
             faults.add(faultOfFile("no such file", "an inventory; inventory/sample.yml shows one"));
         } catch (CharacterCodingException binary) {
@@ -78,25 +81,21 @@ public final class InventoryFile {
     }
 
     private static Optional<Node> tree(String text, List<FaultInInventory> faults) {
-        LoaderOptions options = new LoaderOptions();
-        options.setMaxAliasesForCollections(MOST_ALIASES);
         try {
-            Node tree = new Yaml(new SafeConstructor(options)).compose(new StringReader(text));
-            if (tree != null && !Tag.NULL.equals(tree.getTag())) {
-                return Optional.of(tree);
+            Optional<Node> tree = YamlTree.parse(text, faults).filter(root -> !Tag.NULL.equals(root.getTag()));
+            if (tree.isEmpty() && faults.isEmpty()) {
+                faults.add(faultOfFile("an empty file", "the key quiesce with ssh and clusters"));
             }
-            faults.add(faultOfFile("an empty file", "the key quiesce with ssh and clusters"));
+            return tree;
         } catch (MarkedYAMLException broken) {
             faults.add(oddBlank(text).orElseGet(() -> notYaml(broken)));
         } catch (YAMLException broken) {
-            faults.add(faultOfFile(
-                    "no YAML: " + broken.getMessage(), "a YAML file with %d aliases at most".formatted(MOST_ALIASES)));
+            faults.add(faultOfFile("no YAML: " + broken.getMessage(), "a YAML file"));
         }
         return Optional.empty();
     }
 
-    private static String text(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
+    private static String text(byte[] bytes) throws CharacterCodingException {
         Charset charset = isUtf16(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     }

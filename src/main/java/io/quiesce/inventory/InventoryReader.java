@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
  * Reads clusters, nodes, vPools and applications from the YAML tree and records every fault.
@@ -23,7 +22,10 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  */
 final class InventoryReader {
 
-    private static final String UNREAD = "unread";
+    static final int MAX_NODES = 20_000;
+    static final String UNREAD = "unread";
+
+    private static final String[] CLUSTER_KEYS = {"name", "stack", "ssh", "nodes", "vpools", "applications", "facts"};
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo"
     };
@@ -47,15 +49,24 @@ final class InventoryReader {
         SshLevel ssh = ssh(quiesce);
         SshLevel.Defaults defaults = new SshLevel.Defaults(grammar, quiesce);
         Map<String, String> names = new HashMap<>();
-        List<Cluster> clusters = new ArrayList<>();
-        for (Branch at : members(quiesce, "clusters", "a list of at least one cluster")) {
-            clusters.add(cluster(at, ssh, defaults, names));
+        List<Branch> clusters = members(quiesce, "clusters", "a list of at least one cluster");
+        if (clusters.stream().mapToInt(InventoryReader::nodeCount).sum() > MAX_NODES) {
+            String value = String.format(Locale.ROOT, "more than %,d nodes", MAX_NODES);
+            quiesce.wrong("clusters", value, "no more than that: " + InventoryFile.SPLIT);
+            return new Inventory(List.of());
         }
-        return new Inventory(clusters);
+        return new Inventory(
+                clusters.stream().map(at -> cluster(at, ssh, defaults, names)).toList());
+    }
+
+    /** Counts a cluster's nodes without reading them, and records no fault. A cluster without any counts as one. */
+    private static int nodeCount(Branch cluster) {
+        Fields fields = new Branch(cluster.path(), cluster.node(), new ArrayList<>()).fields(CLUSTER_KEYS);
+        return Math.max(1, members(fields, "nodes", "nodes").size());
     }
 
     private Cluster cluster(Branch at, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
-        Fields fields = at.fields("name", "stack", "ssh", "nodes", "vpools", "applications", "facts");
+        Fields fields = at.fields(CLUSTER_KEYS);
         String name = name(fields, "cluster", names);
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
         SshLevel ssh = ssh(fields).over(above);
@@ -66,8 +77,9 @@ final class InventoryReader {
                 .toList();
         stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
         List<VPool> vpools = vpools(fields, stack);
-        return new Cluster(
-                name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications(fields), facts(fields));
+        Map<String, List<String>> facts = facts(fields);
+        List<Application> applications = applications(fields, new ApplicationReader(nodes, facts));
+        return new Cluster(name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications, facts);
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */
@@ -165,10 +177,9 @@ final class InventoryReader {
                 .toList();
     }
 
-    private static List<Application> applications(Fields fields) {
-        Map<String, String> names = new HashMap<>();
+    private static List<Application> applications(Fields fields, ApplicationReader reader) {
         return fields.get("applications").map(it -> it.items("a list of applications")).orElse(List.of()).stream()
-                .map(it -> application(it, names))
+                .map(reader::read)
                 .toList();
     }
 
@@ -188,9 +199,7 @@ final class InventoryReader {
     }
 
     private static List<String> values(Branch at) {
-        List<Branch> items =
-                at.node() instanceof SequenceNode ? at.atLeastOneItem(FactSyntax.EXPECTED_VALUE) : List.of(at);
-        return items.stream()
+        return at.oneOrMore(FactSyntax.EXPECTED_VALUE).stream()
                 .flatMap(item -> item.text(FactSyntax.EXPECTED_VALUE).stream())
                 .toList();
     }
@@ -208,15 +217,6 @@ final class InventoryReader {
             return List.of();
         }
         return at.map(it -> it.items(expected)).orElse(List.of());
-    }
-
-    private static Application application(Branch at, Map<String, String> names) {
-        Fields fields = at.fields("name", "running", "halt", "start");
-        return new Application(
-                name(fields, "application", names),
-                text(fields, "running", Application.EXPECTED_LINE, Application::isLine),
-                text(fields, "halt", Application.EXPECTED_LINE, Application::isLine),
-                text(fields, "start", Application.EXPECTED_LINE, Application::isLine));
     }
 
     private static VPool vpool(Branch at, Map<String, String> names) {
@@ -268,7 +268,7 @@ final class InventoryReader {
     }
 
     /** Reads a name, and records a fault if it is malformed or a duplicate. */
-    private static String name(Fields fields, String what, Map<String, String> taken) {
+    static String name(Fields fields, String what, Map<String, String> taken) {
         Optional<Branch> at = fields.require("name", Names.EXPECTED);
         Optional<String> name = at.flatMap(value -> value.text(Names.EXPECTED, Names::isName));
         name.ifPresent(word -> {

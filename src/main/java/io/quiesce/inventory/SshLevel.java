@@ -32,7 +32,7 @@ record SshLevel(
 
     static SshLevel read(Fields fields, Grammar grammar) {
         return new SshLevel(
-                fields.get("user")
+                fields.requireIfPresent("user", Grammar.USER)
                         .map(at -> at.read(Grammar.USER, Grammar::user).orElse("unread")),
                 fields.get("port").map(at -> at.number(1, 65_535).orElse(UNREAD_PORT)),
                 fields.get("identity").map(at -> file(at, grammar)),

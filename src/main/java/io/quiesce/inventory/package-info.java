@@ -1,8 +1,8 @@
 /**
  * The clusters and their nodes, read from one file and checked as a whole.
  *
- * <p>The package knows the JDK and the YAML reader. It knows no other package of Quiesce, and it sends nothing to a
- * node.
+ * <p>The package knows the JDK, the YAML reader and {@code command}, which fills facts into command lines. It sends
+ * nothing to a node.
  *
  * <ul>
  *   <li>The reader notes every fault with its line and goes on, so an operator sees all faults at once.

@@ -5,6 +5,7 @@ import io.quiesce.command.CommandResult.Reason;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
 import net.schmizz.sshj.Config;
@@ -30,6 +32,9 @@ import org.slf4j.helpers.NOPLogger;
 
 /** Connects, checks the host key and logs in, each with a timeout. Limits the number of concurrent attempts. */
 final class Connector {
+
+    private static final Pattern ENCRYPTED_PEM =
+            Pattern.compile("Proc-Type: *4, *ENCRYPTED|BEGIN ENCRYPTED PRIVATE KEY");
 
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
@@ -242,6 +247,12 @@ final class Connector {
 
     private static KeyProvider identity(SSHClient client, Path file) throws IOException {
         try {
+            // sshj would decrypt the key with no passphrase, and take the resulting noise for the lengths of arrays
+            if (ENCRYPTED_PEM
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .find()) {
+                throw new IOException("the key has a passphrase, expected a key without one");
+            }
             KeyProvider identity = client.loadKeys(file.toString());
             if (!(identity.getPublic() instanceof Certificate<?>)) {
                 // sshj trusts the .pub file, which may belong to an older key; the private key file has both halves

@@ -207,7 +207,7 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"pgrep -f NAME; exit $?", "ps axww | grep NAME | grep -v grep"})
+    @ValueSource(strings = {"pgrep -f NAME; exit $?", "case $(ps axww) in *NAME*) exit 0;; esac; exit 1"})
     final void aSearchForProcessesFindsNeitherItsOwnLineNorItsId(String search) {
         String name = "worker-" + System.nanoTime();
         String line = search.replace("NAME", name);

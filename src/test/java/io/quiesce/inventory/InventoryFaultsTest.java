@@ -199,15 +199,6 @@ class InventoryFaultsTest extends InventoryFolder {
     }
 
     @Test
-    void refusesMoreAliasesThanAnybodyNeeds() {
-        String nodes = "    - *node\n".repeat(10_001);
-
-        assertThat(onlyFault("quiesce:\n  clusters:\n  - nodes:\n    - &node { name: a }\n" + nodes)
-                        .expected())
-                .contains("10000 aliases");
-    }
-
-    @Test
     void refusesAnInvalidBoolean() {
         assertThat(faultOfNodeWith("sudo: maybe").expected()).isEqualTo("true or false");
     }

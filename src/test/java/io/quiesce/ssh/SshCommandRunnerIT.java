@@ -226,6 +226,22 @@ final class SshCommandRunnerIT extends RealNodeContract {
         return new SshAccess("root", servers.identityFile(), servers.knownHosts(), Duration.ofSeconds(2), jump, sudo);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-----BEGIN RSA PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n\nAAAA\n",
+                "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n"
+            })
+    void anIdentityWithAPassphraseIsRefusedBeforeItIsParsed(String key) throws Exception {
+        Path identity = Files.writeString(server.home.resolve("encrypted"), key);
+        servers.put("locked", server.port(), identity, Optional.empty());
+
+        assertThat(readOn("locked", "true")).isInstanceOfSatisfying(NotStarted.class, not -> {
+            assertThat(not.reason()).isEqualTo(Reason.LOGIN_REFUSED);
+            assertThat(not.why()).contains(identity.toString(), "has a passphrase");
+        });
+    }
+
     @Test
     void oneLoginServesManyCommands() {
         read("true");
