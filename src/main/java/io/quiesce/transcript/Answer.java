@@ -18,6 +18,8 @@ public record Answer(
         Optional<String> forceRequest) {
 
     /**
+     * The task that was answered.
+     *
      * @param id the engine's id of the task
      * @param element the id of the user task in its diagram
      */

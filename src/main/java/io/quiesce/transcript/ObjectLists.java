@@ -19,7 +19,7 @@ public final class ObjectLists {
 
     private final JdbcClient jdbc;
 
-    /** @param step the bean of the step that made the list */
+    /** A list, and the bean of the step that made it. */
     public record ObjectList(String step, List<ListedObject> objects) {}
 
     public ObjectLists(JdbcClient jdbc) {

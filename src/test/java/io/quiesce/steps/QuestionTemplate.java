@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.transcript.Question;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +16,7 @@ import java.util.List;
  *
  * @param file the file name without its extension
  * @param text describes the person's task and the elements that the editor must draw with the question
+ * @param type the question that the task declares
  * @param answer the variable that gateways read
  * @param commentFor the answers that need a comment; empty if none does
  * @param forceful the answer that another person has to confirm; empty if there is none
@@ -25,8 +27,7 @@ record QuestionTemplate(
         int version,
         String name,
         String text,
-        String form,
-        String answer,
+        String form, Question type, String answer,
         String commentFor,
         String forceful,
         List<EditorText> shown) {
@@ -36,21 +37,19 @@ record QuestionTemplate(
 
     static final List<QuestionTemplate> ALL = List.of(
             new QuestionTemplate(
-                    "approvePlan",
-                    1,
+                    "approvePlan", 2,
                     "Approve plan",
                     "A person reads the plan and approves or rejects it. Draw a survey before it.",
-                    "approve-plan",
+                    "approve-plan", Question.APPROVE_PLAN,
                     "planDecision",
                     "reject",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "decideOnLongDrain",
-                    1,
+                    "decideOnLongDrain", 2,
                     "Decide on long drain",
                     "A person sees what is left to wait for, and says how to go on. Lead proceed to Confirm force.",
-                    "decide-long-wait",
+                    "decide-long-wait", Question.LONG_WAIT,
                     "waitDecision",
                     "proceed,abandon",
                     "proceed",
@@ -70,33 +69,30 @@ record QuestionTemplate(
                                             "The second person reads what can be lost by proceed.",
                                             "What it costs depends on what follows.")))),
             new QuestionTemplate(
-                    "confirmForce",
-                    1,
+                    "confirmForce", 2,
                     "Confirm force",
                     "A second person confirms or refuses what the first one wants to force. Draw it behind each "
                             + "forceful answer.",
-                    "confirm-force",
+                    "confirm-force", Question.CONFIRM_FORCE,
                     "forceDecision",
                     "",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "resolveFailure",
-                    1,
+                    "resolveFailure", 2,
                     "Resolve failure",
                     "A person sees what failed, with the node, the command and its output, and says how to go on. Draw it "
                             + "behind a boundary event that catches StepFailed.",
-                    "resolve-failure",
+                    "resolve-failure", Question.RESOLVE_FAILURE,
                     "failureDecision",
                     "skip,abandon",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "askPerson",
-                    1,
+                    "askPerson", 2,
                     "Ask a person",
                     "A person answers a question of yours with yes or no.",
-                    "ask-a-person",
+                    "ask-a-person", Question.CUSTOM,
                     "personDecision",
                     "",
                     "",
@@ -169,7 +165,9 @@ record QuestionTemplate(
                                 PhaseTemplate.NAME,
                                 PhaseTemplate.NO_NAME,
                                 answer))
-                .fixed(Binding.EXTENSION, "choices", String.join(",", choices()));
+                .fixed(Binding.EXTENSION, Question.PROPERTY, type.value())
+.fixed(Binding.EXTENSION, "choices", String.join(",", choices()));
+if (type == Question.LONG_WAIT || type == Question.CONFIRM_FORCE) { draft.fixed(Binding.EXTENSION, "closedBy", "drained"); }
         if (!commentFor.isEmpty()) {
             draft.fixed(Binding.EXTENSION, "commentFor", commentFor);
         }
