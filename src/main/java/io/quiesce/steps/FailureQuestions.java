@@ -5,6 +5,7 @@ import static io.quiesce.transcript.Decision.RETRY;
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.TaskQuestion;
 import io.quiesce.runbooks.TaskQuestions;
+import io.quiesce.transcript.Decision;
 import io.quiesce.transcript.DecisionScope;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Failure;
@@ -21,9 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class FailureQuestions {
 
-    /** The user name and the group under which Quiesce answers. */
-    private static final String ITSELF = "Quiesce";
-
+    /** The group under which Quiesce answers. */
     private static final String OPERATOR = "operator";
 
     private final TaskQuestions questions;
@@ -67,13 +66,13 @@ final class FailureQuestions {
                 .map(DecisionScope::step)
                 .orElse("");
         return decisions.of(rootId).stream()
-                .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
+                .filter(decision -> decision.is(RETRY) && !decision.isByPerson())
                 .filter(decision -> decision.step().equals(step))
                 .count();
     }
 
     void retry(String task, String comment) {
-        identity.setAuthentication(ITSELF, List.of(OPERATOR));
+        identity.setAuthentication(Decision.QUIESCE, List.of(OPERATOR));
         try {
             forms.submitTaskForm(task, Map.of("decision", RETRY, "comment", comment));
         } finally {

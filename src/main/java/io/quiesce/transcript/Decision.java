@@ -21,6 +21,9 @@ public record Decision(
         boolean forceful,
         Optional<Confirmation> confirmation) {
 
+    /** The name under which Quiesce answers by itself. */
+    public static final String QUIESCE = "Quiesce";
+
     public static final String RETRY = "retry";
     public static final String SKIP = "skip";
     public static final String PROCEED = "proceed";
@@ -36,6 +39,10 @@ public record Decision(
     /** Whether one person made this choice and another confirmed it. */
     public boolean isConfirmed(String wanted) {
         return choice.equals(wanted) && confirmation.isPresent();
+    }
+
+    public boolean isByPerson() {
+        return !person.equals(QUIESCE);
     }
 
     public Optional<String> confirmedBy() {

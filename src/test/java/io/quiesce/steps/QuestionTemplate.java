@@ -1,9 +1,9 @@
 package io.quiesce.steps;
 
-import io.quiesce.transcript.Question;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.transcript.Question;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepInput;
 import java.io.IOException;
@@ -27,7 +27,9 @@ record QuestionTemplate(
         int version,
         String name,
         String text,
-        String form, Question type, String answer,
+        String form,
+        Question type,
+        String answer,
         String commentFor,
         String forceful,
         List<EditorText> shown) {
@@ -37,19 +39,23 @@ record QuestionTemplate(
 
     static final List<QuestionTemplate> ALL = List.of(
             new QuestionTemplate(
-                    "approvePlan", 2,
+                    "approvePlan",
+                    2,
                     "Approve plan",
                     "A person reads the plan and approves or rejects it. Draw a survey before it.",
-                    "approve-plan", Question.APPROVE_PLAN,
+                    "approve-plan",
+                    Question.APPROVE_PLAN,
                     "planDecision",
                     "reject",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "decideOnLongDrain", 2,
+                    "decideOnLongDrain",
+                    2,
                     "Decide on long drain",
                     "A person sees what is left to wait for, and says how to go on. Lead proceed to Confirm force.",
-                    "decide-long-wait", Question.LONG_WAIT,
+                    "decide-long-wait",
+                    Question.LONG_WAIT,
                     "waitDecision",
                     "proceed,abandon",
                     "proceed",
@@ -69,30 +75,36 @@ record QuestionTemplate(
                                             "The second person reads what can be lost by proceed.",
                                             "What it costs depends on what follows.")))),
             new QuestionTemplate(
-                    "confirmForce", 2,
+                    "confirmForce",
+                    2,
                     "Confirm force",
                     "A second person confirms or refuses what the first one wants to force. Draw it behind each "
                             + "forceful answer.",
-                    "confirm-force", Question.CONFIRM_FORCE,
+                    "confirm-force",
+                    Question.CONFIRM_FORCE,
                     "forceDecision",
                     "",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "resolveFailure", 2,
+                    "resolveFailure",
+                    2,
                     "Resolve failure",
                     "A person sees what failed, with the node, the command and its output, and says how to go on. Draw it "
                             + "behind a boundary event that catches StepFailed.",
-                    "resolve-failure", Question.RESOLVE_FAILURE,
+                    "resolve-failure",
+                    Question.RESOLVE_FAILURE,
                     "failureDecision",
                     "skip,abandon",
                     "",
                     List.of()),
             new QuestionTemplate(
-                    "askPerson", 2,
+                    "askPerson",
+                    2,
                     "Ask a person",
                     "A person answers a question of yours with yes or no.",
-                    "ask-a-person", Question.CUSTOM,
+                    "ask-a-person",
+                    Question.CUSTOM,
                     "personDecision",
                     "",
                     "",
@@ -166,8 +178,10 @@ record QuestionTemplate(
                                 PhaseTemplate.NO_NAME,
                                 answer))
                 .fixed(Binding.EXTENSION, Question.PROPERTY, type.value())
-.fixed(Binding.EXTENSION, "choices", String.join(",", choices()));
-if (type == Question.LONG_WAIT || type == Question.CONFIRM_FORCE) { draft.fixed(Binding.EXTENSION, "closedBy", "drained"); }
+                .fixed(Binding.EXTENSION, "choices", String.join(",", choices()));
+        if (type == Question.LONG_WAIT || type == Question.CONFIRM_FORCE) {
+            draft.fixed(Binding.EXTENSION, "closedBy", "drained");
+        }
         if (!commentFor.isEmpty()) {
             draft.fixed(Binding.EXTENSION, "commentFor", commentFor);
         }

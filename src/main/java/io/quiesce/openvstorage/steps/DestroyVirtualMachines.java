@@ -12,11 +12,10 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Destroy virtual machines",
-        version = 2,
-        text = "Cuts the power of the virtual machines that still run on the nodes of the approved plan; "
-                + "their disks stay. Refuses unless the last two decisions of the run are the choice "
-                + "destroy and its confirmation by another person. Spares a machine that is "
-                + "missing from a complete list on the confirmation form.",
+        version = 3,
+        text = "Cuts the power of the virtual machines that were listed when one person chose destroy and "
+                + "another confirmed it; their disks stay. Refuses without that confirmation. A machine "
+                + "that was not on the list keeps running.",
         destructive = true,
         plan = true,
         force = "destroy")

@@ -27,10 +27,10 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Cut off nodes",
-        version = 2,
-        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless the "
-                + "last two decisions of the run are the choice force-off and its confirmation by another "
-                + "person. A node that answers by now, or answered then, is left alone. If nothing proves that "
+        version = 3,
+        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless one "
+                + "person chose force-off and another confirmed it. "
+                + "A node that answers by now, or answered then, is left alone. If nothing proves that "
                 + "a controller is the node's own, a person has to cut the power by hand.",
         parts = RestartSelection.class,
         destructive = true,

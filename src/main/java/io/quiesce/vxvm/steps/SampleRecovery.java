@@ -50,11 +50,11 @@ final class SampleRecovery implements Step {
     public Outcome run(Assignment assignment) {
         String name = leases.ofRun(assignment.rootId()).cluster();
         Optional<Cluster> cluster = inventory.cluster(name);
-        return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone( name);
+        return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone(name);
     }
 
     /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
-    private Outcome clusterIsGone( String cluster) {
+    private Outcome clusterIsGone(String cluster) {
 
         return Outcome.failed(Failure.of(
                 name(), "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
