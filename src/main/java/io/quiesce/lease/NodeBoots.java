@@ -1,8 +1,8 @@
 package io.quiesce.lease;
 
 import io.quiesce.transcript.Transcript;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Optional;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -25,15 +25,19 @@ public final class NodeBoots {
     /** A boot, and whether the run has told the node to reboot or to shut down during it. */
     public record KnownBoot(String id, boolean rebootRequested) {}
 
-    /** Returns the known boots by node. */
-    public Map<String, KnownBoot> of(String runId) {
-        Map<String, KnownBoot> boots = new TreeMap<>();
-        jdbc.sql("select node, boot_id, reboot_requested from node_boot where root_id = ?")
-                .param(runId)
-                .query(row -> {
-                    boots.put(row.getString(1), new KnownBoot(row.getString(2), row.getBoolean(3)));
-                });
-        return boots;
+    public Optional<KnownBoot> of(String runId, String node) {
+        return jdbc.sql("select boot_id, reboot_requested from node_boot where root_id = ? and node = ?")
+                .params(runId, node)
+                .query((row, index) -> new KnownBoot(row.getString(1), row.getBoolean(2)))
+                .optional();
+    }
+
+    /** Returns the nodes with a known boot, if need be without those that the run has told to go down. */
+    public List<String> nodes(String runId, boolean withRequested) {
+        return jdbc.sql("select node from node_boot where root_id = ? and reboot_requested in (false, ?) order by node")
+                .params(runId, withRequested)
+                .query((row, index) -> row.getString(1))
+                .list();
     }
 
     /** Stores the boot, unless the run knows one of this node already or the system has no boot id. */

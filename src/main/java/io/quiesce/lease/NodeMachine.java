@@ -4,7 +4,7 @@ package io.quiesce.lease;
  * The machine that answered at the address of a node.
  *
  * @param node the name in the inventory
- * @param id the machine's id; empty if its stack has none
+ * @param id the machine's id; empty if it has none
  * @param name the machine's own host name; empty if it reported none
  */
 public record NodeMachine(String node, String id, String name) {

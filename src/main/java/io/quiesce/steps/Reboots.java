@@ -44,13 +44,18 @@ final class Reboots {
         this.everywhere = everywhere;
     }
 
-    /** Whether the machine has rebooted without the run asking for it. Any other boot becomes the known one. */
-    boolean isUnexpected(String runId, SeenMachine seen) {
-        KnownBoot known = boots.of(runId).get(seen.node());
+    /**
+     * Whether the machine has rebooted without the run asking for it. Any other boot becomes the known one.
+     *
+     * @param strict whether a node that the run told to go down should have stayed down
+     */
+    boolean isUnexpected(String runId, SeenMachine seen, boolean strict) {
+        KnownBoot known = boots.of(runId, seen.node()).orElse(null);
         if (known == null) {
             boots.keepFirst(runId, seen);
         } else if (!seen.bootId().isEmpty() && !seen.bootId().equals(known.id())) {
-            if (!known.rebootRequested() && !accepted(runId).contains(object(seen))) {
+            boolean wasRequested = known.rebootRequested() && !strict;
+            if (!wasRequested && !accepted(runId).contains(object(seen))) {
                 return true;
             }
             boots.replace(runId, seen);
@@ -59,11 +64,8 @@ final class Reboots {
     }
 
     /** Probes every node that should still be in its known boot. Steps deal with silent nodes and other machines. */
-    List<SeenMachine> unexpected(String runId, String cluster, CommandRunner runner) {
-        List<Target> targets = boots.of(runId).entrySet().stream()
-                .filter(boot -> !boot.getValue().rebootRequested())
-                .map(boot -> new Target(cluster, boot.getKey()))
-                .toList();
+    List<SeenMachine> unexpected(String runId, String cluster, CommandRunner runner, boolean strict) {
+        List<Target> targets = Target.listOf(cluster, boots.nodes(runId, strict));
         if (targets.isEmpty()) {
             return List.of();
         }
@@ -72,15 +74,15 @@ final class Reboots {
                 .flatMap(reading -> reading.asOptional().stream())
                 .filter(seen ->
                         MachineFindings.isSame(seen.machine(), approved.getOrDefault(seen.node(), seen.machine())))
-                .filter(seen -> isUnexpected(runId, seen))
+                .filter(seen -> isUnexpected(runId, seen, strict))
                 .toList();
     }
 
-    /** Call it before the command is sent, since the engine may die right after. Returns false if it was known. */
+    /** Call it before the command is sent, since the engine may die right after. Returns false if it was requested before. */
     boolean request(String runId, String node) {
-        KnownBoot known = boots.of(runId).get(node);
+        boolean isNew = boots.of(runId, node).filter(KnownBoot::rebootRequested).isEmpty();
         boots.setRebootRequested(runId, node, true);
-        return known != null && !known.rebootRequested();
+        return isNew;
     }
 
     void withdrawRequest(String runId, String node) {
@@ -95,9 +97,10 @@ final class Reboots {
     /** Reads the boot of a node that has come up, so that a further reboot is noticed. */
     void cameUp(Assignment assignment, Target target) {
         String runId = assignment.rootId();
-        KnownBoot known = boots.of(runId).get(target.node());
-        if (known == null || known.rebootRequested()) {
-            MachineProbe.read(target, assignment.runner()).asOptional().ifPresent(seen -> isUnexpected(runId, seen));
+        if (boots.of(runId, target.node()).map(KnownBoot::rebootRequested).orElse(true)) {
+            MachineProbe.read(target, assignment.runner())
+                    .asOptional()
+                    .ifPresent(seen -> isUnexpected(runId, seen, false));
         }
     }
 

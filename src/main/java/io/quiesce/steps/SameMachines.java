@@ -91,7 +91,7 @@ final class SameMachines implements ActGuard {
             SeenMachine seen = reading.orElseThrow();
             return otherMachine(seen.machine())
                     .or(() -> heldByAnotherRun(seen))
-                    .or(() -> unexpectedReboot(target, seen))
+                    .or(() -> unexpectedReboot(target, seen, command.kind() == Command.Kind.LAST_ACT))
                     .<CommandResult>map(why -> new NotStarted(Reason.WRONG_MACHINE, why))
                     .orElseGet(() -> send(target, command));
         }
@@ -100,7 +100,7 @@ final class SameMachines implements ActGuard {
             if (!begun) {
                 checksBoots = canAsk && !plans.approvers(List.of(runId)).isEmpty();
                 if (checksBoots && isFirstChangeOfStep()) {
-                    rebooted = reboots.unexpected(runId, cluster, runner);
+                    rebooted = reboots.unexpected(runId, cluster, runner, false);
                 }
                 begun = true;
             }
@@ -129,17 +129,21 @@ final class SameMachines implements ActGuard {
         /**
          * Asks at once, unless changes may be under way on other nodes. The step has to see those to their end, so it
          * only learns that this node was refused. The question then comes with its next try.
+         *
+         * @param shutsDown whether the change is a shutdown. A node that came back after one is not shut down again
+         *     unasked, since its applications may have started
          */
-        private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen) {
+        private synchronized Optional<String> unexpectedReboot(Target target, SeenMachine seen, boolean shutsDown) {
             askAboutReboots();
-            if (!checksBoots || !reboots.isUnexpected(runId, seen)) {
+            if (!checksBoots || !reboots.isUnexpected(runId, seen, shutsDown)) {
                 hasSent = true;
                 return Optional.empty();
             }
             if (!hasSent) {
-                List<SeenMachine> all = reboots.unexpected(runId, target.cluster(), runner);
+                List<SeenMachine> all = reboots.unexpected(runId, target.cluster(), runner, shutsDown);
                 List<String> nodes = all.stream().map(SeenMachine::node).toList();
-                if (transcript.nodesWithOpenActs(runId).stream().allMatch(busy -> nodes.contains(busy.node()))) {
+                if (shutsDown
+                        || transcript.nodesWithOpenActs(runId).stream().allMatch(busy -> nodes.contains(busy.node()))) {
                     rebooted = all;
                 }
                 askAboutReboots();

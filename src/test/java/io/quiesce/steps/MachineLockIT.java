@@ -201,11 +201,14 @@ class MachineLockIT {
 
         leases.keepAsEffectUnknown(first);
         assertThat(locks.take(second, machine)).containsOnlyKeys("n1");
-        assertThat(boots.of(first)).isEqualTo(Map.of("n1", new KnownBoot("boot-db-1", false)));
+        boots.setRebootRequested(first, "n1", true);
+        assertThat(boots.of(first, "n1")).contains(new KnownBoot("boot-db-1", true));
+        assertThat(boots.nodes(first, false)).isEmpty();
+        assertThat(boots.nodes(first, true)).containsExactly("n1");
 
         leases.release(first);
         assertThat(locks.take(second, machine)).isEmpty();
-        assertThat(boots.of(first)).isEmpty();
+        assertThat(boots.of(first, "n1")).isEmpty();
     }
 
     @Test

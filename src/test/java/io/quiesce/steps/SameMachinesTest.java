@@ -105,7 +105,7 @@ class SameMachinesTest {
     }
 
     @Test
-    void sendsNoChangeToAnotherMachine() {
+    void sendsNoActToAnotherMachine() {
         run.hosts.when("p1", PROBE).prints("storage2\nid-2\nother\n");
 
         assertThat(send(newStep(), P1, CHANGE))
@@ -220,6 +220,31 @@ class SameMachinesTest {
     }
 
     @Test
+    void nodesThatCameBackAfterTheirShutdownAreNotShutDownAgainUnasked() {
+        Command shutdown = Command.lastAct("power-off", "shutdown -h now", Duration.ofSeconds(5));
+        newStep().run(P1, shutdown);
+        newStep().run(P2, shutdown);
+        boot(P1, "the power is back");
+        boot(P2, "the power is back");
+
+        Failure failure = catchThrowableOfType(
+                        StepRefused.class, () -> resumedStep().run(P1, shutdown))
+                .failure();
+
+        assertThat(failure.node()).isEqualTo("p1, p2");
+        run.decide("retry", failure);
+        assertThat(newStep().run(P1, shutdown)).isInstanceOf(Exited.class);
+    }
+
+    @Test
+    void aNodeThatTheRunShutDownMayBeSwitchedOnByHand() {
+        newStep().run(P1, Command.lastAct("power-off", "shutdown -h now", Duration.ofSeconds(5)));
+        boot(P1, "second");
+
+        assertGoesOn(P1);
+    }
+
+    @Test
     void aRefusedShutdownExcusesNoReboot() {
         run.hosts.when("shutdown .*").exits(1, "", "Operation inhibited\n");
         send(newStep(), P1, "shutdown -h now");
@@ -236,7 +261,7 @@ class SameMachinesTest {
         boot(P1, "switched on by hand");
         run.power.notUpYet(run.assignment(Instant.now()), List.of(P1));
 
-        assertThat(run.kept.boots().of(ID).get("p1").id()).isEqualTo("switched on by hand");
+        assertThat(run.kept.boots().of(ID, "p1").orElseThrow().id()).isEqualTo("switched on by hand");
         boot(P1, "crashed");
         asks(newStep(), P1);
     }

@@ -149,12 +149,13 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
                         .isEmpty())
                 .toList();
         if (!unread.isEmpty() && !stopped.isEmpty()) {
-            return List.of("%s %s not started, since no BMC confirms that %s %s off, and a guest must never run twice"
-                    .formatted(
-                            Naming.all(stopped),
-                            Naming.verb(stopped.size(), "was", "were"),
-                            Naming.all(unread),
-                            Naming.verb(unread.size(), "is", "are")));
+            return List.of(
+                    "%s %s not started, since no BMC confirms that %s %s off. A guest must never run twice. Retry once that has changed, or skip and start them by hand"
+                            .formatted(
+                                    Naming.all(stopped),
+                                    Naming.verb(stopped.size(), "was", "were"),
+                                    Naming.all(unread),
+                                    Naming.verb(unread.size(), "is", "are")));
         }
         for (String name : stopped) {
             Reading<MachineStart> start = Reading.readable(() -> libvirt.start(expected.node(), name));
