@@ -49,6 +49,7 @@ public final class ShellLine {
     private final Set<CodeUse> codeUses = new LinkedHashSet<>();
     private final Map<String, Set<String>> files = new HashMap<>();
     private final Set<String> functions = new HashSet<>();
+    private String lastProgram = "";
 
     private ShellLine() {}
 
@@ -70,6 +71,11 @@ public final class ShellLine {
     /** Returns each command as the name of its program and its arguments. A wrapper precedes what it runs. */
     public List<List<String>> commands() {
         return List.copyOf(commands);
+    }
+
+    /** Returns the program that stands last, whose exit code is the line's if all goes well. */
+    public String lastProgram() {
+        return lastProgram;
     }
 
     List<CodeUse> codeUses() {
@@ -158,6 +164,7 @@ public final class ShellLine {
             List<String> texts = new ArrayList<>(List.of(name.program()));
             arguments.forEach(argument -> texts.add(argument.text()));
             commands.add(texts);
+            lastProgram = name.program();
             use(name.text().contains("/") ? valuesIn(name) : name.values(), "", Risk.ANY_VALUE);
             store(name.program(), arguments, input);
             Launchers.follow(command, input, new Launch(name.program(), input));

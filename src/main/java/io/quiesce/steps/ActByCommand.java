@@ -43,9 +43,10 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text = "One line for the shell of the node. "
-                            + CommandInputs.PLACEHOLDERS
-                            + " After a failure a person may send it again, so write a command that may be repeated.",
+                    text =
+                            "One line for the shell of the node. "
+                                    + CommandInputs.VALUES
+                                    + " A person may have it sent again where it failed, so write a command that may be repeated.",
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,

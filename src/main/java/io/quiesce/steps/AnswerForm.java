@@ -1,11 +1,15 @@
 package io.quiesce.steps;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.quiesce.command.CommandResult.Exited;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,10 +22,11 @@ import java.util.List;
 record AnswerForm(String how) {
 
     static final String CODE = "code";
+    static final String LINES = "lines";
     static final String TEXT = "text";
     static final String PATTERN = "text|lines|code|(/[^/\\n\\r]+)+";
 
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * The answer of a host.
@@ -42,7 +47,7 @@ record AnswerForm(String how) {
                     .formatted(exited.out().bytes()));
         }
         return switch (how) {
-            case "lines" -> new CommandAnswer(true, lines(output));
+            case LINES -> new CommandAnswer(true, lines(output));
             case TEXT -> new CommandAnswer(false, output.isBlank() ? List.of() : List.of(output.strip()));
             default -> of(field(output));
         };
@@ -53,18 +58,54 @@ record AnswerForm(String how) {
     }
 
     private JsonNode field(String output) {
-        JsonNode field;
-        try {
-            field = JSON.readTree(output).at(how);
-        } catch (MismatchedInputException e) {
-            throw new IllegalArgumentException("its answer has more than one JSON document", e);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("its answer is no JSON: " + e.getOriginalMessage(), e);
-        }
+        JsonNode field = document(output).at(how);
         if (field.isMissingNode()) {
             throw new IllegalArgumentException("its answer has no field " + how);
         }
         return field;
+    }
+
+    /**
+     * Reads one JSON document. Numbers stay as they were written, since 1.10 may be a version.
+     *
+     * @throws IllegalArgumentException if the text is something else, with the reason as the end of a sentence
+     */
+    static JsonNode document(String text) {
+        try (JsonParser parser = JSON.createParser(text)) {
+            JsonNode document = parser.nextToken() == null ? JSON.missingNode() : value(parser);
+            if (parser.nextToken() != null) {
+                throw new IllegalArgumentException("its answer has more than one JSON document");
+            }
+            return document;
+        } catch (IOException e) {
+            String why = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+            throw new IllegalArgumentException("its answer is no JSON: " + why, e);
+        }
+    }
+
+    private static JsonNode value(JsonParser parser) throws IOException {
+        if (parser.isExpectedStartArrayToken()) {
+            ArrayNode array = JSON.createArrayNode();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                array.add(value(parser));
+            }
+            return array;
+        }
+        if (parser.isExpectedStartObjectToken()) {
+            ObjectNode object = JSON.createObjectNode();
+            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                parser.nextToken();
+                object.set(name, value(parser));
+            }
+            return object;
+        }
+        return parser.currentToken().isNumeric()
+                ? JSON.getNodeFactory().rawValueNode(new RawValue(parser.getText()))
+                : JSON.readTree(parser);
+    }
+
+    static String text(JsonNode value) {
+        return value.isTextual() ? value.asText() : value.toString();
     }
 
     private CommandAnswer of(JsonNode field) {
@@ -74,7 +115,7 @@ record AnswerForm(String how) {
             if (one.isNull()) {
                 throw new IllegalArgumentException("its answer has null in " + how);
             }
-            values.add(one.isValueNode() ? one.asText() : one.toString());
+            values.add(text(one));
         }
         return new CommandAnswer(field.isArray(), List.copyOf(values));
     }

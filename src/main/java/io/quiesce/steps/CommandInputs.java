@@ -24,7 +24,8 @@ final class CommandInputs implements InputCheck {
     static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
     static final String PLACEHOLDERS =
             "{{name}} stands for a value: a field of the start form, a fact of the inventory,"
-                    + " or an answer that an earlier step has kept. Only a fact may be run as code, as by sh -c, ssh or eval.";
+                    + " or an answer that an earlier step has kept.";
+    static final String VALUES = PLACEHOLDERS + " Only a fact may be run as code, as by sh -c, ssh or eval.";
 
     /** The values that never come from the inventory. */
     private static final Set<String> OF_PEOPLE = Set.of("reason", "person");

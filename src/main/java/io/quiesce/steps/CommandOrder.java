@@ -12,6 +12,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.work.Failure;
+import io.quiesce.work.HeldActs;
 import io.quiesce.work.Step;
 import io.quiesce.work.StepRefused;
 import java.time.Duration;
@@ -112,9 +113,13 @@ record CommandOrder(
      */
     Command command(Target target, Duration waited) {
         Duration deadline = Collections.max(List.of(within.minus(waited), SHORTEST));
-        return acts
-                ? Command.act(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)))
-                : Command.read(ID, filled(line, target), deadline);
+        if (!acts) {
+            return Command.read(ID, filled(line, target), deadline);
+        }
+        Command change = Command.act(ID, filled(line, target), Collections.min(List.of(deadline, SLICE)));
+        boolean isParsed =
+                expected.keepAs().isPresent() && !expected.answer().how().equals(AnswerForm.CODE);
+        return isParsed ? change : change.inHostLocale();
     }
 
     /** @param when {@code before} or {@code after} */
@@ -133,7 +138,7 @@ record CommandOrder(
         return problems;
     }
 
-    private boolean isExpected(CommandResult result) {
+    boolean isExpected(CommandResult result) {
         return result instanceof Exited exited && expected.exitCodes().contains(exited.code());
     }
 
@@ -177,7 +182,15 @@ record CommandOrder(
                 excerpts.put(target, target.node() + ":\n" + Excerpt.of(output, longest));
             }
         });
-        return failureOn(problems).withCommand(line, String.join("\n", excerpts.values()));
+        List<String> mayStillRun = results.entrySet().stream()
+                .filter(result ->
+                        acts && !(result.getValue() instanceof NotStarted) && !HeldActs.hasEnded(result.getValue()))
+                .map(result -> result.getKey().node())
+                .sorted()
+                .toList();
+        return failureOn(problems)
+                .withCommand(line, String.join("\n", excerpts.values()))
+                .withUnclear(mayStillRun);
     }
 
     Failure failureOn(Map<Target, String> problems) {

@@ -1,14 +1,15 @@
 package io.quiesce.steps;
 
-import io.quiesce.command.Command;
+import static io.quiesce.steps.CommandChecks.reasons;
+
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.steps.CommandChecks.FailedCheck;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -17,12 +18,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Runs a command of a diagram, turn by turn: on all nodes together, on some at a time, or on one that answers. */
@@ -34,12 +36,14 @@ final class CommandTurns {
     private static final String NOT_SENT_TO_OTHERS = " It was not sent to the nodes whose turn had not come.";
 
     private final RunValues values;
+    private final CommandRetries retries;
     private final FanOut fanOut;
     private final Transcript transcript;
     private final Clock clock;
 
-    CommandTurns(RunValues values, FanOut fanOut, Transcript transcript, Clock clock) {
+    CommandTurns(RunValues values, CommandRetries retries, FanOut fanOut, Transcript transcript, Clock clock) {
         this.values = values;
+        this.retries = retries;
         this.fanOut = fanOut;
         this.transcript = transcript;
         this.clock = clock;
@@ -68,7 +72,12 @@ final class CommandTurns {
     }
 
     Round next(Assignment assignment, CommandOrder order) {
-        return new CurrentTurn(assignment, order).take();
+        CurrentTurn turn = new CurrentTurn(assignment, order);
+        Round round = turn.take();
+        if (order.acts() && round.again().isEmpty()) {
+            retries.ended(assignment, order, turn.progress, round.failure());
+        }
+        return round;
     }
 
     /** One round of work on the nodes whose turn it is. */
@@ -76,12 +85,14 @@ final class CommandTurns {
 
         private final Assignment assignment;
         private final CommandOrder order;
-        private final CommandProgress progress;
+        private final CommandChecks checks;
+        private CommandProgress progress;
 
         CurrentTurn(Assignment assignment, CommandOrder order) {
             this.assignment = assignment;
             this.order = order;
-            this.progress = values.progress(assignment);
+            this.checks = new CommandChecks(order, assignment.runner(), fanOut);
+            this.progress = retries.progress(assignment, order, checks);
         }
 
         Round take() {
@@ -90,20 +101,63 @@ final class CommandTurns {
             if (turn.isEmpty()) {
                 return Round.over(progress);
             }
-            List<Target> fresh = turn.stream()
-                    .filter(target -> !progress.begun().contains(target.node()))
-                    .toList();
-            Map<Target, FailedCheck> refused = check("before", pace.before(), fresh);
-            List<Target> allowed =
-                    turn.stream().filter(target -> !refused.containsKey(target)).toList();
+            Map<Target, CommandResult> known = order.acts() ? withoutSending(turn) : Map.of();
+            List<Target> open = pace.isAny() && !known.isEmpty() ? List.of() : without(turn, names(known.keySet()));
+            Map<Target, FailedCheck> refused = checks.before(without(open, progress.begun()));
+            List<Target> allowed = without(open, names(refused.keySet()));
             Duration waited = Duration.between(progress.since(), Instant.now(clock));
             boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
-            return maySend ? sendAndJudge(allowed, waited) : heldBack(refused, waited);
+            return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
         }
 
-        private Round sendAndJudge(List<Target> allowed, Duration waited) {
-            Map<Target, CommandResult> results =
-                    order.pace().isAny() ? sendUntilOneAnswers(allowed, waited) : send(allowed, waited);
+        /** The results for the nodes that get no command now: it has finished there, or an earlier copy still runs. */
+        private Map<Target, CommandResult> withoutSending(List<Target> turn) {
+            Map<Target, CommandResult> known = new LinkedHashMap<>();
+            List<Target> unfinished = without(turn, progress.exited().keySet());
+            over(
+                            without(unfinished, progress.begun()),
+                            target -> retries.earlierResult(assignment, order, progress, target))
+                    .forEach((target, earlier) -> earlier.ifPresent(result -> known.put(target, result)));
+            keepExits(known);
+            Exited asExpected = new Exited(Collections.min(order.expected().exitCodes()), Output.EMPTY, Output.EMPTY);
+            without(turn, names(unfinished)).forEach(target -> known.put(target, asExpected));
+            return known;
+        }
+
+        /** Stores where a change has ended as expected, so that neither a poll nor a retry needs these nodes again. */
+        private void keepExits(Map<Target, CommandResult> results) {
+            Map<Target, CommandResult> good = new LinkedHashMap<>(results);
+            good.values().removeIf(result -> !order.acts() || !order.isExpected(result));
+            keep(progress.withExited(answers(good, new HashMap<>())));
+        }
+
+        private void keep(CommandProgress changed) {
+            if (!changed.equals(progress)) {
+                values.keep(assignment, changed);
+                progress = changed;
+            }
+        }
+
+        /** @param unreadable receives the nodes whose answer cannot be kept, with the reason */
+        private Map<String, List<String>> answers(Map<Target, CommandResult> good, Map<Target, String> unreadable) {
+            Map<String, List<String>> answers = new HashMap<>();
+            good.forEach((target, result) -> {
+                try {
+                    List<String> kept = progress.exited().get(target.node());
+                    answers.put(
+                            target.node(),
+                            kept != null ? kept : order.expected().valuesToKeep((Exited) result));
+                } catch (IllegalArgumentException unread) {
+                    unreadable.put(target, String.valueOf(unread.getMessage()));
+                }
+            });
+            return answers;
+        }
+
+        private Round sendAndJudge(List<Target> allowed, Map<Target, CommandResult> known, Duration waited) {
+            Map<Target, CommandResult> results = new LinkedHashMap<>(known);
+            results.putAll(order.pace().isAny() ? sendUntilOneAnswers(allowed, waited) : send(allowed, waited));
+            keepExits(results);
             if (order.isOpen(results, waited)) {
                 return Round.again(CommandOrder.pause(waited));
             }
@@ -129,19 +183,12 @@ final class CommandTurns {
             Map<Target, String> bad = order.problems(results);
             Map<Target, CommandResult> good = new LinkedHashMap<>(results);
             good.keySet().removeAll(bad.keySet());
-            Map<Target, String> unclear = reasons(check("after", order.pace().after(), good.keySet()));
+            Map<Target, String> unclear = reasons(checks.after(good.keySet()));
             if (!unclear.isEmpty() && waited.compareTo(order.within()) < 0) {
                 return Round.again(CommandOrder.pause(waited));
             }
             good.keySet().removeAll(unclear.keySet());
-            Map<String, List<String>> answers = new HashMap<>();
-            good.forEach((target, result) -> {
-                try {
-                    answers.put(target.node(), order.expected().valuesToKeep((Exited) result));
-                } catch (IllegalArgumentException unread) {
-                    unclear.put(target, String.valueOf(unread.getMessage()));
-                }
-            });
+            Map<String, List<String>> answers = answers(good, unclear);
             if (order.expected().raises() && !unclear.isEmpty()) {
                 return failed(results.keySet(), order.failureOn(unclear));
             }
@@ -169,7 +216,7 @@ final class CommandTurns {
             if (order.pace().turn(order.targets(), after).isEmpty()) {
                 return Round.over(after);
             }
-            values.keep(assignment, after);
+            keep(after);
             return Round.again(Duration.ZERO);
         }
 
@@ -186,65 +233,42 @@ final class CommandTurns {
             return results;
         }
 
-        /** Records an act as begun before sending it, because the engine may be killed at any moment. */
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
-            List<String> fresh = new ArrayList<>(order.acts() ? names(targets) : List.of());
-            fresh.removeAll(progress.begun());
-            if (!fresh.isEmpty()) {
-                values.keep(assignment, progress.sentTo(fresh));
-            }
+            return order.acts()
+                    ? sendChange(targets, waited)
+                    : over(targets, target -> assignment.runner().run(target, order.command(target, waited)));
+        }
+
+        /** Records a change as begun before sending it, because the engine may be killed at any moment. */
+        private Map<Target, CommandResult> sendChange(List<Target> targets, Duration waited) {
+            List<String> earlier = progress.begun();
+            List<String> begun = new ArrayList<>(earlier);
+            begun.addAll(names(without(targets, earlier)));
+            keep(progress.withBegun(begun));
             Map<Target, CommandResult> results =
-                    fanOut.over(targets, target -> assignment.runner().run(target, order.command(target, waited)));
-            // an unsent poll counts as a lost connection, because the act itself was sent in an earlier round
+                    over(targets, target -> retries.send(assignment, order, target, waited));
+            // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round
             results.replaceAll(
-                    (target, result) -> progress.begun().contains(target.node()) && result instanceof NotStarted silent
+                    (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
                             ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                             : result);
-            List<Target> idle = targets.stream()
+            targets.stream()
                     .filter(target -> results.get(target) instanceof NotStarted)
-                    .toList();
-            if (fresh.removeAll(names(idle))) {
-                values.keep(assignment, progress.sentTo(fresh));
-            }
+                    .forEach(idle -> begun.remove(idle.node()));
+            keep(progress.withBegun(begun));
             return results;
         }
+    }
 
-        /** The nodes for which a check does not hold. */
-        private Map<Target, FailedCheck> check(String when, Optional<String> line, Collection<Target> about) {
-            Map<Target, FailedCheck> refused = new TreeMap<>();
-            if (line.isPresent() && !about.isEmpty()) {
-                fanOut.over(about, target -> check(when, line.get(), target))
-                        .forEach((target, answer) -> answer.ifPresent(failed -> refused.put(target, failed)));
-            }
-            return refused;
-        }
-
-        private Optional<FailedCheck> check(String when, String line, Target about) {
-            String silence = "";
-            for (Target place : order.pace().askedAbout(about)) {
-                Command command = order.check(when, line, about);
-                CommandResult result = assignment.runner().run(place, command);
-                if (result instanceof Exited exited && exited.isAnswer()) {
-                    String no = "'%s' says no (%s)".formatted(command.line(), Reading.endingText(result));
-                    return exited.ok() ? Optional.empty() : Optional.of(new FailedCheck(no, false));
-                }
-                silence = place.node() + ": " + Reading.endingText(result);
-            }
-            return Optional.of(
-                    new FailedCheck("nobody could say whether '%s' holds (%s)".formatted(line, silence), true));
-        }
+    private <T> Map<Target, T> over(List<Target> targets, Function<Target, T> work) {
+        return targets.isEmpty() ? new LinkedHashMap<>() : fanOut.over(targets, work);
     }
 
     private static List<String> names(Collection<Target> targets) {
         return targets.stream().map(Target::node).toList();
     }
 
-    /** @param isSilence whether the check failed because no node answered */
-    private record FailedCheck(String why, boolean isSilence) {}
-
-    private static Map<Target, String> reasons(Map<Target, FailedCheck> refused) {
-        Map<Target, String> why = new TreeMap<>();
-        refused.forEach((target, failed) -> why.put(target, failed.why()));
-        return why;
+    private static List<Target> without(List<Target> targets, Collection<String> nodes) {
+        return targets.stream().filter(target -> !nodes.contains(target.node())).toList();
     }
 }

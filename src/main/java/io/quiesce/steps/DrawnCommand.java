@@ -4,7 +4,6 @@ import io.quiesce.command.Target;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
 import io.quiesce.work.Outcome;
-import io.quiesce.work.Step;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,14 +20,12 @@ final class DrawnCommand {
     private final RunValues values;
     private final CommandTurns turns;
     private final AnyPlan plans;
-    private final List<StackSupport> stacks;
 
-    DrawnCommand(ChosenNodes nodes, RunValues values, CommandTurns turns, AnyPlan plans, List<StackSupport> stacks) {
+    DrawnCommand(ChosenNodes nodes, RunValues values, CommandTurns turns, AnyPlan plans) {
         this.nodes = nodes;
         this.values = values;
         this.turns = turns;
         this.plans = plans;
-        this.stacks = stacks;
     }
 
     /** @param bean the bean name of the step in the diagram */
@@ -57,7 +54,6 @@ final class DrawnCommand {
     }
 
     private Outcome failed(Assignment assignment, CommandOrder order, Failure failure) {
-        stacks.forEach(stack -> stack.sharedStepFailed(assignment.rootId(), Step.nameOf(RunCommand.class)));
         return Outcome.failed(failure, keepAnswer(assignment, order, List.of()));
     }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -16,15 +17,17 @@ import java.util.TreeSet;
  * @param off nodes that shut down at the run's request and cannot have come up since
  * @param halted applications that the run has halted, each with its node
  * @param started applications that the run has started again, and not halted since
+ * @param failedTries the changes whose last try failed, by a key of {@link CommandRetries}; absent in released versions
  */
 record DrawnRecord(
         Map<String, List<String>> values,
         Map<String, CommandProgress> visits,
         Set<String> off,
         List<HaltedApplication> halted,
-        List<HaltedApplication> started) {
+        List<HaltedApplication> started,
+        Map<String, FailedTry> failedTries) {
 
-    static final DrawnRecord EMPTY = new DrawnRecord(Map.of(), Map.of(), Set.of(), List.of(), List.of());
+    static final DrawnRecord EMPTY = new DrawnRecord(Map.of(), Map.of(), Set.of(), List.of(), List.of(), Map.of());
 
     DrawnRecord {
         values = Map.copyOf(values);
@@ -32,30 +35,37 @@ record DrawnRecord(
         off = Set.copyOf(off);
         halted = List.copyOf(halted);
         started = List.copyOf(started);
+        failedTries = failedTries == null ? Map.of() : Map.copyOf(failedTries);
     }
 
     DrawnRecord with(Map<String, List<String>> more) {
         Map<String, List<String>> all = new HashMap<>(values);
         all.putAll(more);
-        return new DrawnRecord(all, visits, off, halted, started);
+        return new DrawnRecord(all, visits, off, halted, started, failedTries);
     }
 
     DrawnRecord at(String workId, CommandProgress progress) {
         Map<String, CommandProgress> all = new HashMap<>(visits);
         all.put(workId, progress);
-        return new DrawnRecord(values, all, off, halted, started);
+        return new DrawnRecord(values, all, off, halted, started, failedTries);
+    }
+
+    DrawnRecord withFailedTry(String key, Optional<FailedTry> failed) {
+        Map<String, FailedTry> all = new HashMap<>(failedTries);
+        all.compute(key, (same, earlier) -> failed.orElse(null));
+        return new DrawnRecord(values, visits, off, halted, started, all);
     }
 
     DrawnRecord withOff(String node) {
         Set<String> all = new TreeSet<>(off);
         all.add(node);
-        return new DrawnRecord(values, visits, all, halted, started);
+        return new DrawnRecord(values, visits, all, halted, started, failedTries);
     }
 
     DrawnRecord withUp(String node) {
         Set<String> all = new TreeSet<>(off);
         all.remove(node);
-        return new DrawnRecord(values, visits, all, halted, started);
+        return new DrawnRecord(values, visits, all, halted, started, failedTries);
     }
 
     DrawnRecord withHalted(HaltedApplication application) {
@@ -63,12 +73,12 @@ record DrawnRecord(
         all.add(application);
         List<HaltedApplication> stillStarted = new ArrayList<>(started);
         stillStarted.removeIf(application::equals);
-        return new DrawnRecord(values, visits, off, List.copyOf(all), stillStarted);
+        return new DrawnRecord(values, visits, off, List.copyOf(all), stillStarted, failedTries);
     }
 
     DrawnRecord withStarted(List<HaltedApplication> applications) {
         List<HaltedApplication> all = new ArrayList<>(started);
         all.addAll(applications);
-        return new DrawnRecord(values, visits, off, halted, all);
+        return new DrawnRecord(values, visits, off, halted, all, failedTries);
     }
 }

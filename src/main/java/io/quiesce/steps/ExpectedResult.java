@@ -16,6 +16,9 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
     /** The capacity of an engine variable, in characters. */
     private static final int LONGEST_ANSWER = 4000;
 
+    /** The character that the runner puts in place of invalid bytes. */
+    private static final char NOT_UTF_8 = '\uFFFD';
+
     /**
      * Extracts the values to store. Without {@code keepAs} it returns none, however long the answer is.
      *
@@ -26,6 +29,9 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
             return List.of();
         }
         List<String> values = answer.of(exited).values();
+        if (values.stream().anyMatch(value -> value.indexOf(NOT_UTF_8) >= 0)) {
+            throw new IllegalArgumentException("its answer is not UTF-8, so a later command would get another text");
+        }
         int length = String.join(" ", values).length();
         if (length > LONGEST_ANSWER) {
             throw new IllegalArgumentException(

@@ -16,14 +16,14 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Run command on nodes",
-        version = 4,
+        version = 5,
         text = "The step runs one command line on nodes of the cluster that the run holds. "
-                + "The step may repeat a read, and kills it when its time is over. "
-                + "An act goes on when its time is over. Each time the run reaches the task, the act starts "
+                + "A read-only command may be repeated, and is killed when its time is over. "
+                + "A change goes on when its time is over. Each time the run reaches the task, a change starts "
                 + "at most once on each node. This holds even if the connection is lost or the engine "
-                + "starts again. The step does not look first whether the work of the act is done already. "
-                + "If the run repeats a phase, it reaches the task again and sends the act again. So write "
-                + "an act that may be repeated, or draw a read and a gateway before it.",
+                + "starts again. A retry after a failure waits for a copy that still runs, and leaves the nodes "
+                + "alone where the change has finished. If the run reaches the task again after a success or a "
+                + "skip, the change is sent again. So write a change that may be repeated.",
         check = CommandInputs.class,
         inputs = {
             @Described.Input(
@@ -40,10 +40,11 @@ import org.springframework.stereotype.Component;
                     label = "Command",
                     group = "What",
                     text = "One line for the shell of the node. "
-                            + CommandInputs.PLACEHOLDERS
+                            + CommandInputs.VALUES
                             + " {{each}} is the node that runs the line. Each value arrives as one argument, so write"
                             + " no quotes around it. The engine would replace ${...} and #{...}, so they are refused."
-                            + " Write $NAME for a variable of the shell. Programs are called by name, not by path.",
+                            + " Write $NAME for a variable of the shell, and -- before a value that may begin with a hyphen."
+                            + " Programs are called by name, not by path.",
                     kind = InputKind.TEXT,
                     required = true,
                     pattern = CommandInputs.COMMAND,
@@ -52,10 +53,10 @@ import org.springframework.stereotype.Component;
                     name = "acts",
                     label = "Does it change something?",
                     group = "What",
-                    text = "no: it only reads. yes: it acts, and is started once.",
+                    text = "You must choose. no: it only reads, and may be repeated. yes: it is a change, which needs "
+                            + "the approval and is started once.",
                     kind = InputKind.CHOICE,
-                    choices = {"no", "yes"},
-                    defaultValue = "no"),
+                    choices = {"no", "yes"}),
             @Described.Input(
                     name = "within",
                     label = "Within",
@@ -98,7 +99,8 @@ import org.springframework.stereotype.Component;
                     label = "Check before each node",
                     group = "Pace",
                     text = "A line that has to exit 0 before the command is sent to a node, such as ceph osd "
-                            + "ok-to-stop. {{each}} is that node. If the line says no, the node is left alone.",
+                            + "ok-to-stop. {{each}} is that node. If the line says no, the command is not sent, and "
+                            + "the step fails or notes it, as chosen under If it ends otherwise.",
                     kind = InputKind.TEXT,
                     pattern = CommandInputs.COMMAND,
                     message = CommandInputs.ONE_LINE),

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.camunda.spin.json.SpinJsonNode;
 import org.jspecify.annotations.Nullable;
@@ -53,9 +54,20 @@ final class RunValues {
         records.change(rootId, record -> record.with(Map.of(name, values)));
     }
 
-    CommandProgress progress(Assignment assignment) {
-        DrawnRecord record = records.of(assignment.rootId());
-        return record.visits().getOrDefault(assignment.workId(), CommandProgress.from(assignment.since()));
+    /** Returns empty until the piece of work has stored some progress. */
+    Optional<CommandProgress> progress(Assignment assignment) {
+        return Optional.ofNullable(records.of(assignment.rootId()).visits().get(assignment.workId()));
+    }
+
+    Optional<FailedTry> failedTry(String rootId, String key) {
+        return Optional.ofNullable(records.of(rootId).failedTries().get(key));
+    }
+
+    /** Stores how a change failed, or forgets it if {@code failed} is empty. */
+    void keepFailedTry(String rootId, String key, Optional<FailedTry> failed) {
+        if (!failed.equals(failedTry(rootId, key))) {
+            records.change(rootId, record -> record.withFailedTry(key, failed));
+        }
     }
 
     void keep(Assignment assignment, CommandProgress progress) {

@@ -52,9 +52,6 @@ public interface StackSupport {
         return Optional.empty();
     }
 
-    /** Called when a shared step fails. The next decision is about this failure, not an earlier one. */
-    default void sharedStepFailed(String rootId, String step) {}
-
     /** Describes in one sentence what the run took from a node and did not put back. */
     default Optional<String> notPutBack(String rootId) {
         return Optional.empty();

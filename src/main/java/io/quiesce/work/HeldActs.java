@@ -60,7 +60,7 @@ public final class HeldActs {
      */
     public Optional<CommandResult> awaitEarlier(Assignment assignment, Target target, String job, Duration deadline) {
         return earlierCopy(assignment, target, job, deadline)
-                .map(copy -> run(assignment, target, job, copy))
+                .map(copy -> run(assignment, target, job, copy.inHostLocale()))
                 .map(result -> result instanceof NotStarted silent
                         ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                         : result);

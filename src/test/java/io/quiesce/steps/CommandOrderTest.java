@@ -173,13 +173,32 @@ class CommandOrderTest {
     }
 
     @Test
+    void aChangeWhoseOutputIsKeptRunsInTheCLocale() {
+        assertThat(order(Map.of("acts", "yes", "keepAs", "state"))
+                        .command(M1, NOTHING)
+                        .hostLocale())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"command", "before", "after"})
+    void aValueFromAFormOrAHostIsNeverRunAsCode(String input) {
+        values = Map.of("reason", List.of("Rack move; systemctl stop ledger"));
+
+        assertThat(refusal(Map.of(input, "sh -c 'echo '{{reason}}")))
+                .contains("'{{reason}}' would be run as code by sh");
+    }
+
+    @Test
     void anActIsDetachedAndAskedAfterOnceAMinuteUnderOneId() {
         CommandOrder order = order(Map.of("acts", "yes", "within", "PT90S"));
 
         assertThat(order.command(M1, NOTHING))
-                .isEqualTo(Command.act("run-command", "sync-state --brief", Duration.ofMinutes(1)));
+                .isEqualTo(Command.act("run-command", "sync-state --brief", Duration.ofMinutes(1))
+                        .inHostLocale());
         assertThat(order.command(M1, Duration.ofMinutes(1)))
-                .isEqualTo(Command.act("run-command", "sync-state --brief", Duration.ofSeconds(30)));
+                .isEqualTo(Command.act("run-command", "sync-state --brief", Duration.ofSeconds(30))
+                        .inHostLocale());
     }
 
     @Test

@@ -40,7 +40,7 @@ class CommandPaceTest {
 
     @Test
     void aBegunActStaysOnItsNodeEvenIfTheInventoryLostIt() {
-        CommandProgress begun = fresh.sentTo(List.of("b"));
+        CommandProgress begun = fresh.withBegun(List.of("b"));
 
         assertThat(pace("any").turn(ALL, begun)).containsExactly(B);
         assertThat(pace("any").turn(List.of(A, C), begun)).containsExactly(B);

@@ -1,6 +1,5 @@
 package io.quiesce.steps;
 
-import static io.quiesce.steps.PlanFixtures.TEST_OVS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,24 +7,18 @@ import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.steps.CommandTurns.Round;
-import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,15 +30,9 @@ class CommandTurnsTest {
     private static final Exited DONE = new Exited(0, Output.EMPTY, Output.EMPTY);
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
 
-    private final ControllersInMemory kept = new ControllersInMemory();
-    private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+    private final CommandsInMemory commands = new CommandsInMemory();
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private String work = "work";
-
-    @BeforeEach
-    void holdACluster() {
-        kept.hold("test-ovs");
-    }
 
     /** The inputs are name-value pairs that add to the defaults {@code nodes=all} and {@code command=go}. */
     private Round next(Duration waited, String... inputs) {
@@ -55,12 +42,7 @@ class CommandTurnsTest {
         }
         Assignment assignment =
                 new Assignment("run of test-ovs", work, "Task_Go", "olga", all, 0, Instant.EPOCH, nodes);
-        return new CommandTurns(
-                        values,
-                        new FanOut(Runnable::run, 1),
-                        kept.transcript(),
-                        Clock.fixed(Instant.EPOCH.plus(waited), ZoneOffset.UTC))
-                .next(assignment, CommandOrderReader.read(assignment, PlanFixtures.whole(TEST_OVS), Map.of()));
+        return commands.next(assignment, waited);
     }
 
     private Round next(String... inputs) {

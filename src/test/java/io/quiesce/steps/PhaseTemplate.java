@@ -38,14 +38,14 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                     + "also write roles of the inventory and names, separated by commas.");
 
     static final List<PhaseTemplate> ALL = List.of(
-            new PhaseTemplate("run-command", 1, "commandOutcome", Map.of(), List.of()),
+            new PhaseTemplate("run-command", 2, "commandOutcome", Map.of(), List.of()),
             new PhaseTemplate("shut-down-hosts", 1, "hostsOutcome", HOSTS, List.of()),
             new PhaseTemplate("switch-on-hosts", 1, "hostsOutcome", HOSTS, List.of()),
             new PhaseTemplate("stop-applications", 1, "applicationsOutcome", HOSTS, List.of()),
             new PhaseTemplate("start-applications", 1, "applicationsOutcome", HOSTS, List.of()),
             new PhaseTemplate(
                     "wait-until",
-                    1,
+                    2,
                     "waitOutcome",
                     Map.of(),
                     List.of(new StepInput(

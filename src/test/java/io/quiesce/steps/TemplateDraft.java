@@ -72,7 +72,8 @@ final class TemplateDraft {
             field.set("choices", choices(input));
         }
         ObjectNode constraints = JSON.createObjectNode();
-        if (input.required()) {
+        if (input.required()
+                || (input.kind() == InputKind.CHOICE && input.defaultValue().isEmpty())) {
             constraints.put("notEmpty", true);
         }
         if (!input.pattern().isEmpty()) {
