@@ -1,6 +1,7 @@
 package io.quiesce.hosts;
 
 import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
@@ -18,7 +19,12 @@ public record ActReceipt(boolean accepted, String lastLine) {
 
     /** Sends an act and takes any exit code for an answer. */
     public static Reading<ActReceipt> by(CommandRunner runner, Target target, Command act) {
-        return Reading.of(runner.run(target, act), exited -> new Reading.Read<>(of(exited)));
+        return from(runner.run(target, act));
+    }
+
+    /** Takes any exit code for an answer. */
+    public static Reading<ActReceipt> from(CommandResult result) {
+        return Reading.of(result, exited -> new Reading.Read<>(of(exited)));
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.quiesce.hosts;
 
 import io.quiesce.command.Command;
-import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Label;
 import io.quiesce.command.Reading;
@@ -11,11 +10,13 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
 import java.time.Duration;
 
-/** Probes, halts and starts applications with the inventory's command lines. An act runs only once for its id. */
+/** The inventory's command lines for applications. They run in the locale of the host, and only their exit codes count. */
 public final class Applications {
 
     private static final Duration LOOK_DEADLINE = Duration.ofSeconds(30);
-    private static final Duration ACT_DEADLINE = Duration.ofMinutes(2);
+
+    /** How long one call waits for a halt or a start. The step calls again until the timeout has passed. */
+    private static final Duration MAX_POLL = Duration.ofSeconds(30);
 
     private final CommandRunner runner;
 
@@ -25,11 +26,16 @@ public final class Applications {
 
     /**
      * Whether the application's {@code running} command exits with 0. Any other exit code means "not running", unless
-     * the code is {@linkplain io.quiesce.command.CommandResult.Exited#isAnswer no answer}.
+     * the code is {@linkplain io.quiesce.command.CommandResult.Exited#isAnswer no answer}. A node that the
+     * application does not name is not asked.
      */
     public Reading<Boolean> runs(Target target, Application application) {
-        Command look =
-                Command.read(Label.of("application-running", application.name()), application.running(), LOOK_DEADLINE);
+        if (!application.mayRunOn(target.node())) {
+            return new Read<>(false);
+        }
+        Command look = Command.read(
+                        Label.of("application-running", application.name()), application.running(), LOOK_DEADLINE)
+                .inHostLocale();
         return Reading.of(
                 runner.run(target, look),
                 exited -> exited.isAnswer()
@@ -40,17 +46,19 @@ public final class Applications {
                                 exited));
     }
 
-    public Reading<ActReceipt> halt(Target target, Application application) {
-        return act(target, Label.of("application-halt", application.name()), application.halt());
+    public static Command halt(Application application) {
+        return change("application-halt", application, application.halt());
     }
 
-    /** Starts the application. Its processes survive when the run's own processes are ended. */
-    public Reading<ActReceipt> start(Target target, Application application) {
-        String line = CommandLine.leavingDaemon("sh", "-c", application.start());
-        return act(target, Label.of("application-start", application.name()), line);
+    public static Command start(Application application) {
+        return change("application-start", application, application.start());
     }
 
-    private Reading<ActReceipt> act(Target target, String id, String line) {
-        return ActReceipt.by(runner, target, Command.act(id, line, ACT_DEADLINE));
+    private static Command change(String verb, Application application, String line) {
+        Duration wait = application
+                .timeout()
+                .filter(timeout -> timeout.compareTo(MAX_POLL) < 0)
+                .orElse(MAX_POLL);
+        return Command.act(Label.of(verb, application.name()), line, wait).inHostLocale();
     }
 }

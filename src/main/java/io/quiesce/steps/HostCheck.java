@@ -41,6 +41,7 @@ public final class HostCheck {
     private final RunMachines machines;
     private final OwnControllers controllers;
     private final EngineHost engineHost;
+    private final RunningApplications applications;
     private final StillThere stillThere;
 
     HostCheck(
@@ -52,6 +53,7 @@ public final class HostCheck {
             RunMachines machines,
             OwnControllers controllers,
             EngineHost engineHost,
+            RunningApplications applications,
             StillThere stillThere) {
         this.nodes = nodes;
         this.diagrams = diagrams;
@@ -61,6 +63,7 @@ public final class HostCheck {
         this.machines = machines;
         this.controllers = controllers;
         this.engineHost = engineHost;
+        this.applications = applications;
         this.stillThere = stillThere;
     }
 
@@ -101,6 +104,8 @@ public final class HostCheck {
         findings.addAll(machines.keep(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner));
+        List<String> answering = up.keySet().stream().map(Target::node).toList();
+        findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
         Set<String> going = goingOff(acts, scope);
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
         findings.addAll(beforeOff(scope.cluster(), going, up.values(), runner));

@@ -1,11 +1,9 @@
 package io.quiesce.steps;
 
-import io.quiesce.command.FanOut;
-import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.hosts.ActReceipt;
-import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
+import io.quiesce.steps.ApplicationChange.State;
+import io.quiesce.steps.ApplicationChange.Verb;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -15,99 +13,68 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
         name = "Start applications",
+        version = 2,
         text = "The step starts the applications that earlier runs on this cluster have halted, on the nodes where"
                 + " they ran, and in the opposite order. Where several runs have halted the same one, the last of "
-                + "them counts. The step leaves alone what runs already. It starts nothing that did not run before.",
+                + "them counts. The step waits until each start command has ended and the application runs. "
+                + "It leaves alone what runs already. It starts nothing that did not run before.",
         parts = ChosenNodes.class,
         destructive = true,
-        plan = true)
+        plan = true,
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
 @Component
 final class StartApplications implements Step {
 
     static final String BEAN = "startApplications";
-    private static final String SKIPPING = "These applications stay halted.";
+    private static final String SKIPPING = "The applications that are not started yet stay halted on these nodes.";
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
     private final RunValues records;
-    private final FanOut fanOut;
+    private final ApplicationRounds rounds;
 
-    StartApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, FanOut fanOut) {
+    StartApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
-        this.fanOut = fanOut;
+        this.rounds = rounds;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         String cluster = plans.of(assignment.rootId()).cluster();
-        RunScope scope = nodes.scope(assignment.rootId());
-        List<Target> chosen = nodes.of(assignment, scope);
-        if (chosen.isEmpty()) {
-            return Outcome.done();
-        }
-        plans.require(assignment, BEAN);
+        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(BEAN));
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
-        Applications applications = new Applications(assignment.runner());
-        List<Application> order = new ArrayList<>(scope.remainingApplications());
+        List<Application> order =
+                new ArrayList<>(nodes.scope(assignment.rootId()).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
             List<Target> ran = chosen.stream()
+                    .filter(target -> application.mayRunOn(target.node()))
                     .filter(target -> halted.contains(new HaltedApplication(target.node(), application.name())))
                     .toList();
-            Map<Target, String> why = startOn(ran, applications, application);
-            if (!why.isEmpty()) {
-                return Outcome.disturbed(Failures.onNodes(name(), why, SKIPPING));
+            Optional<Outcome> unfinished = start(assignment, application, ran);
+            if (unfinished.isPresent()) {
+                return unfinished.get();
             }
-            records.started(assignment.rootId(), placements(application, ran));
         }
-        return Outcome.done();
+        return Outcome.done(
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
     }
 
-    /** Returns the problem of each node where the application does not run afterwards. */
-    private Map<Target, String> startOn(List<Target> targets, Applications applications, Application application) {
-        Map<Target, String> problems = new TreeMap<>();
-        if (!targets.isEmpty()) {
-            fanOut.over(targets, target -> start(applications, target, application))
-                    .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
-        }
-        return problems;
-    }
-
-    /** Starts the application if needed. Returns the problem, or empty once the application runs. */
-    private static Optional<String> start(Applications applications, Target target, Application application) {
-        Reading<Boolean> before = applications.runs(target, application);
-        if (before instanceof Reading.NotRead<Boolean> || before.asOptional().orElse(false)) {
-            // never start an application that may be running already
-            return notRunning(before, application);
-        }
-        ActReceipt receipt =
-                applications.start(target, application).asOptional().orElse(null);
-        Optional<String> problem = notRunning(applications.runs(target, application), application);
-        if (problem.isPresent() && receipt != null && !receipt.accepted()) {
-            return Optional.of(application.name() + " could not be started: " + receipt.lastLine());
-        }
-        return problem;
-    }
-
-    private static Optional<String> notRunning(Reading<Boolean> runs, Application application) {
-        if (runs instanceof Reading.NotRead<Boolean> silent) {
-            return Optional.of(silent.why());
-        }
-        return runs.asOptional().orElse(false)
-                ? Optional.empty()
-                : Optional.of(application.name() + " does not run after its start");
-    }
-
-    private static List<HaltedApplication> placements(Application application, List<Target> targets) {
-        return targets.stream()
-                .map(target -> new HaltedApplication(target.node(), application.name()))
-                .toList();
+    private Optional<Outcome> start(Assignment assignment, Application application, List<Target> targets) {
+        ApplicationRounds.Round round =
+                rounds.next(assignment, Verb.START, application, targets, due -> plans.require(assignment, BEAN));
+        records.started(
+                assignment.rootId(),
+                round.where(State.DONE).stream()
+                        .map(target -> new HaltedApplication(target.node(), application.name()))
+                        .toList());
+        return round.outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
     }
 }

@@ -33,7 +33,7 @@ public final class Mounts {
     /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
     public Reading<ActReceipt> makePrimary(Target on, String point) {
         String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
-        return act(on, "make-primary", point, line);
+        return ActReceipt.by(runner, on, act("make-primary", point, line));
     }
 
     /**
@@ -56,26 +56,26 @@ public final class Mounts {
      *
      * @throws IllegalArgumentException if {@link #canUnmount} returns false
      */
-    public Reading<ActReceipt> unmount(Target on, ClusterMount mount) {
+    public static Command unmount(ClusterMount mount) {
         String point = VeritasNames.mountPoint(mount.point());
         String line = mount.lock()
                 ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
                 : CommandLine.of("umount", point);
-        return act(on, "unmount", point, line);
+        return act("unmount", point, line);
     }
 
     /**
      * Reverses {@link #unmount}, using the previous options: {@code mount -t vxfs -o OPTIONS DEVICE POINT}. A previous
      * lock is not restored.
      */
-    public Reading<ActReceipt> mount(Target on, ClusterMount mount) {
+    public static Command mount(ClusterMount mount) {
         String device = "/dev/vx/dsk/" + mount.volume() + (mount.isCheckpoint() ? ":" + mount.checkpoint() : "");
         String usual = mount.isCheckpoint() ? "cluster,ckpt=" + mount.checkpoint() : "cluster";
         String options = mount.options().isEmpty() ? usual : VeritasNames.mountOptions(mount.options());
         String source = VeritasNames.mountPoint(device);
         String point = VeritasNames.mountPoint(mount.point());
         String line = CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
-        return act(on, "mount", mount.point(), line);
+        return act("mount", mount.point(), line);
     }
 
     /** Whether the mount is unlocked, or has a key that {@code vxumount} cannot mistake for further options. */
@@ -83,7 +83,7 @@ public final class Mounts {
         return !mount.lock() || VeritasNames.isLockKey(mount.lockKey());
     }
 
-    private Reading<ActReceipt> act(Target on, String verb, String point, String line) {
-        return ActReceipt.by(runner, on, Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE));
+    private static Command act(String verb, String point, String line) {
+        return Command.act(Label.of(verb, point), VeritasPath.with(line), DEADLINE);
     }
 }

@@ -44,6 +44,7 @@ class CommandsPageTest {
             "SampleCommand",
             "Applications",
             "TranscribingRunner",
+            "HeldActs",
             "Guarded",
             "RemoteIpmitool");
 

@@ -26,4 +26,21 @@ class HostPhasesTest {
             assertThat(run.end()).isEqualTo("skipped");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "hosts-shutdown, stop-applications, haltApplications",
+        "hosts-restart, start-applications, startApplications"
+    })
+    void skippingAFailedHostGoesOnWithTheApplicationsOfTheOthers(String runbook, String phase, String step) {
+        try (DryRun run = new DryRun(Shipped.runbook(runbook))) {
+            run.fail(step)
+                    .start(phase, Map.of("nodes", "all"))
+                    .sets(step, "hostsLeftOut", true)
+                    .answer("Task_ResolveFailure", "skip");
+
+            assertThat(run.steps()).containsExactly(step, step);
+            assertThat(run.end()).isEqualTo("skipped");
+        }
+    }
 }

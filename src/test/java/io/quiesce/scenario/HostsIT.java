@@ -50,7 +50,11 @@ class HostsIT extends ScenarioIT {
 
     @Test
     void theApplicationStopsThenTheHostsGoOffAndAllComesBack() {
-        assertEnd(approvedRun("hosts-shutdown"), "End_HostsAreOff");
+        Run shutdown = start("hosts-shutdown", ALL);
+        assertThat(shutdown.shown("Task_ApprovePlan", "planView").toString())
+                .contains("The application ledger runs on db-1.");
+        shutdown.approve();
+        assertEnd(shutdown, "End_HostsAreOff");
 
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
         assertThat(hosts.effects().stream()

@@ -96,7 +96,7 @@ class ActsTest {
 
     @Test
     void unmountsAFileSystem() {
-        mounts.unmount(VX1, mount("/data", false, ""));
+        nodes.run(VX1, Mounts.unmount(mount("/data", false, "")));
 
         assertThat(sent().line()).isEqualTo(PATH + "umount /data");
         assertThat(sent().id()).startsWith("unmount-_data-");
@@ -105,7 +105,7 @@ class ActsTest {
 
     @Test
     void unmountsALockedFileSystemWithItsKey() {
-        mounts.unmount(VX1, mount("/data", true, "backup"));
+        nodes.run(VX1, Mounts.unmount(mount("/data", true, "backup")));
 
         assertThat(sent().line()).isEqualTo(PATH + "vxumount -o 'mntunlock=backup' /data");
     }
@@ -114,13 +114,13 @@ class ActsTest {
     @ValueSource(strings = {"", "key,force", "a b", "\"key\""})
     void doesNotUnlockWithAKeyThatCouldBeAnotherOption(String key) {
         assertThat(Mounts.canUnmount(mount("/data", true, key))).isFalse();
-        assertRefused(() -> mounts.unmount(VX1, mount("/data", true, key)));
+        assertRefused(() -> ActReceipt.by(nodes, VX1, Mounts.unmount(mount("/data", true, key))));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "-a", "data", "/data\nx"})
     void refusesWhatIsNoMountPoint(String point) {
-        assertRefused(() -> mounts.unmount(VX1, mount(point, false, "")));
+        assertRefused(() -> ActReceipt.by(nodes, VX1, Mounts.unmount(mount(point, false, ""))));
         assertRefused(() -> mounts.makePrimary(VX1, point));
     }
 
@@ -183,9 +183,9 @@ class ActsTest {
         ClusterMount readOnly = new ClusterMount("dg/vol", "/data", "", true, "VCS", "", "ro,cluster,largefiles");
         ClusterMount ofAnEarlierRelease = new ClusterMount("dg/vol", "/old", "", true, "VCS", "", "");
 
-        mounts.mount(VX1, readOnly);
+        nodes.run(VX1, Mounts.mount(readOnly));
         assertThat(sent().line()).endsWith("\nmount -t vxfs -o ro,cluster,largefiles /dev/vx/dsk/dg/vol /data");
-        mounts.mount(VX1, ofAnEarlierRelease);
+        nodes.run(VX1, Mounts.mount(ofAnEarlierRelease));
         assertThat(nodes.asked().get(1).command().line())
                 .endsWith("\nmount -t vxfs -o cluster /dev/vx/dsk/dg/vol /old");
     }
@@ -222,8 +222,8 @@ class ActsTest {
         groups.offline(VX1, "g", "s");
         groups.switchTo(VX1, "g", "s");
         groups.online(VX1, "g", "s");
-        mounts.unmount(VX1, mount("/a", false, ""));
-        mounts.unmount(VX1, mount("/b", true, "key"));
+        nodes.run(VX1, Mounts.unmount(mount("/a", false, "")));
+        nodes.run(VX1, Mounts.unmount(mount("/b", true, "key")));
         mounts.makePrimary(VX1, "/a");
         clustering.handMasterTo(VX1, "h");
         clustering.leave(VX1, Actor.VCS, "g", "s");
@@ -261,14 +261,11 @@ class ActsTest {
     @Test
     void runsTheInventorysOwnLines() {
         applications.runs(VX1, REPORTING);
-        applications.halt(VX1, REPORTING);
-        applications.start(VX1, REPORTING);
+        nodes.run(VX1, Applications.halt(REPORTING));
+        nodes.run(VX1, Applications.start(REPORTING));
 
-        assertThat(nodes.lines())
-                .containsExactly(
-                        "pgrep -x reportd",
-                        "service reportd stop",
-                        "env -u QUIESCE_COMMAND QUIESCE_LEAVES=1 sh -c 'cd /srv && ./reportd &'");
+        assertThat(nodes.lines()).containsExactly("pgrep -x reportd", "service reportd stop", "cd /srv && ./reportd &");
+        assertThat(nodes.asked()).allMatch(asked -> asked.command().hostLocale());
         assertThat(nodes.asked())
                 .extracting(asked -> asked.command().kind())
                 .containsExactly(Command.Kind.READ, Command.Kind.ACT, Command.Kind.ACT);

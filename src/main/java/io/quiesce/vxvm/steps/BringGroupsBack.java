@@ -1,12 +1,9 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.command.Reading;
-import io.quiesce.command.Reading.NotRead;
-import io.quiesce.hosts.ActReceipt;
-import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.steps.ApplicationChange.Verb;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
@@ -50,19 +47,18 @@ final class BringGroupsBack implements Step {
     }
 
     private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
-        Applications applications = new Applications(round.runner());
         for (String name : LeaveRecord.lastFirst(record.applications())) {
             Optional<Application> application = application(round.node().cluster(), name);
             if (application.isEmpty()) {
                 return round.failed("%s was halted and is not in the inventory any more.".formatted(name));
             }
-            Reading<Boolean> runs = applications.runs(round.node(), application.get());
-            if (runs instanceof NotRead<Boolean> silent) {
-                return round.unanswered(silent);
+            if (!application.get().mayRunOn(round.node().node())) {
+                return round.failed(
+                        "%s was halted on this node, which the inventory no longer names for it.".formatted(name));
             }
-            if (!runs.orElseThrow()) {
-                Reading<ActReceipt> answer = applications.start(round.node(), application.get());
-                return round.afterRequest(answer, name + " could not be started", name + " does not run.");
+            Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});
+            if (unfinished.isPresent()) {
+                return unfinished.get();
             }
         }
         return Outcome.done();

@@ -1,17 +1,16 @@
 package io.quiesce.vxvm.steps;
 
-import io.quiesce.command.Reading;
-import io.quiesce.hosts.ActReceipt;
-import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.steps.ApplicationChange.Verb;
 import io.quiesce.steps.ApprovedPlan;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Skips applications that are not running. */
@@ -43,25 +42,17 @@ final class HaltOtherApplications implements Step {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         Cluster cluster = inventory.require(plan.cluster());
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        Applications applications = new Applications(assignment.runner());
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
-                Reading<Boolean> runs = applications.runs(round.node(), application);
-                if (runs instanceof Reading.NotRead<Boolean> silent) {
-                    return round.unanswered(silent);
-                }
-                if (runs.orElseThrow()) {
-                    return halt(round, application);
+                Optional<Outcome> unfinished = round.change(
+                        Verb.HALT,
+                        application,
+                        () -> records.change(round.rootId(), record -> record.withApplication(application.name())));
+                if (unfinished.isPresent()) {
+                    return unfinished.get();
                 }
             }
         }
         return Outcome.done();
-    }
-
-    private Outcome halt(NodeRound round, Application application) {
-        String name = application.name();
-        records.change(round.rootId(), record -> record.withApplication(name));
-        Reading<ActReceipt> answer = new Applications(round.runner()).halt(round.node(), application);
-        return round.afterRequest(answer, name + " could not be halted", name + " still runs.");
     }
 }

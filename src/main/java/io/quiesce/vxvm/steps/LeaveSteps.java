@@ -5,6 +5,8 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.ActReceipt;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.ApplicationChange;
 import io.quiesce.steps.DrainRow;
 import io.quiesce.steps.Drains;
 import io.quiesce.steps.Pauses;
@@ -13,6 +15,7 @@ import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.LeavePlan;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.SentChanges;
 import io.quiesce.work.Step;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,18 +35,34 @@ final class LeaveSteps {
     private final VxvmSettings settings;
     private final Drains drains;
     private final Transcript transcript;
+    private final SentChanges changes;
     private final Clock clock;
 
-    LeaveSteps(Decisions decisions, VxvmSettings settings, Drains drains, Transcript transcript, Clock clock) {
+    LeaveSteps(
+            Decisions decisions,
+            VxvmSettings settings,
+            Drains drains,
+            Transcript transcript,
+            SentChanges changes,
+            Clock clock) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
+        this.changes = changes;
         this.clock = clock;
     }
 
     NodeRound round(Step step, Assignment assignment, Target node) {
         return new NodeRound(this, step.name(), assignment, node, null);
+    }
+
+    SentChanges changes() {
+        return changes;
+    }
+
+    ApplicationChange change(ApplicationChange.Verb verb, Application application, Assignment assignment) {
+        return new ApplicationChange(verb, application, settings.doneWithin(), assignment, changes);
     }
 
     /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */

@@ -12,6 +12,7 @@ import io.quiesce.work.Described;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Works in the reverse order of the leave: what was unmounted last is mounted first. */
@@ -51,13 +52,21 @@ final class MountFileSystems implements Step {
         if (mounts.isEmpty()) {
             return Outcome.done();
         }
+        return mounts.stream()
+                .map(mount -> round.awaitEnd(Mounts.mount(mount), "The mount of " + mount.point()))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> mountMissing(round, mounts));
+    }
+
+    private Outcome mountMissing(NodeRound round, List<ClusterMount> mounts) {
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
         for (ClusterMount mount : mounts) {
             if (openness.orElseThrow().mountAt(mount.point()).isEmpty()) {
-                Reading<ActReceipt> answer = new Mounts(round.runner()).mount(round.node(), mount);
+                Reading<ActReceipt> answer = round.send(Mounts.mount(mount));
                 return round.afterRequest(
                         answer, mount.point() + " could not be mounted", mount.point() + " is not mounted.");
             }

@@ -1,11 +1,16 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.basics.Durations;
+import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.ActReceipt;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.ApplicationChange;
+import io.quiesce.steps.ApplicationChange.Progress;
+import io.quiesce.steps.ApplicationChange.State;
 import io.quiesce.vxvm.Member;
 import io.quiesce.vxvm.MemberLook;
 import io.quiesce.vxvm.Membership;
@@ -59,6 +64,45 @@ record NodeRound(LeaveSteps steps, String step, Assignment assignment, Target no
 
     Reading<Openness> readOpenness() {
         return Reading.readable(() -> new OpenVolumes(runner()).look(node));
+    }
+
+    /**
+     * Halts or starts an application on the node. Empty once that is done.
+     *
+     * @param beforeSending runs only if the command is needed
+     */
+    Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
+        ApplicationChange change = steps.change(verb, application, assignment);
+        Progress progress = change.check(node);
+        if (progress.state() == State.DUE) {
+            beforeSending.run();
+            progress = change.send(node);
+        }
+        return switch (progress.state()) {
+            case DONE -> Optional.empty();
+            case DUE, PENDING -> Optional.of(steps.again(assignment));
+            case UNANSWERED -> Optional.of(disturbed(LeaveSteps.sentence(progress.problem())));
+            case FAILED -> Optional.of(failed(LeaveSteps.sentence(progress.problem())));
+        };
+    }
+
+    /** Sends a change whose end {@link #awaitEnd} can follow. */
+    Reading<ActReceipt> send(Command change) {
+        return ActReceipt.from(steps.changes().send(assignment, node, change));
+    }
+
+    /**
+     * Waits for a change that this run has sent. Empty if it was not sent, or has ended with an exit code.
+     *
+     * @param label names the change at the beginning of a sentence
+     */
+    Optional<Outcome> awaitEnd(Command change, String label) {
+        return steps.changes()
+                .latest(assignment, node, change)
+                .filter(sent -> sent.mayStillRun() || sent.isLost())
+                .map(sent -> sent.isLost()
+                        ? failed(label + " ended without an exit code, so its effect is unknown.")
+                        : againOrFailed(label + " has not ended."));
     }
 
     /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */

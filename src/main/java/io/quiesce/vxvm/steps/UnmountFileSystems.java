@@ -56,6 +56,15 @@ final class UnmountFileSystems implements Step {
     public Outcome run(Assignment assignment) {
         LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
+        // a file system leaves the mount table before umount has written its data
+        return records.of(assignment.rootId()).mounts().stream()
+                .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> unmountNext(assignment, round, plan));
+    }
+
+    private Outcome unmountNext(Assignment assignment, NodeRound round, LeavePlan plan) {
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
@@ -120,7 +129,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
         records.change(round.rootId(), record -> record.withMount(mount));
-        Reading<ActReceipt> answer = new Mounts(round.runner()).unmount(round.node(), mount);
+        Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
         return round.afterRequest(
                 answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");
     }

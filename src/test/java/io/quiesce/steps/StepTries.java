@@ -1,0 +1,59 @@
+package io.quiesce.steps;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Output;
+import io.quiesce.lease.PlansInMemory;
+import io.quiesce.transcript.Origin;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.work.Assignment;
+import io.quiesce.work.HeldActs;
+import io.quiesce.work.SentChanges;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/** The tries of one step of a run, with a real transcript and without an engine. */
+public final class StepTries {
+
+    public static final CommandResult SUCCEEDED = new Exited(0, Output.EMPTY, Output.EMPTY);
+    public static final CommandResult STILL_RUNS = new TimedOut(Duration.ofSeconds(30), Output.EMPTY, Output.EMPTY, -1);
+
+    private final DataSource database = PlansInMemory.database();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private final Transcript transcript =
+            new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+    private final Instant since = Instant.now().minusSeconds(1);
+    private final String runId;
+    private final CommandRunner hosts;
+
+    public StepTries(String runId, CommandRunner hosts) {
+        this.runId = runId;
+        this.hosts = hosts;
+    }
+
+    public static Clock clock(Duration later) {
+        return Clock.offset(Clock.systemUTC(), later);
+    }
+
+    public Transcript transcript() {
+        return transcript;
+    }
+
+    /** @param later how much time seems to have passed since each command was sent */
+    public SentChanges changes(Duration later) {
+        return new SentChanges(new HeldActs(jdbc, transcript), jdbc, clock(later));
+    }
+
+    /** A round of the try with this name, for all nodes. */
+    public Assignment assignment(String attempt) {
+        CommandRunner runner = transcript.runner(hosts, new Origin(runId, attempt, "Task_Step", "olga"), () -> true);
+        return new Assignment(runId, attempt, "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
+    }
+}
