@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.runbooks.rules.DrawnRunbook;
 import io.quiesce.work.StepCatalogue;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +36,12 @@ public final class DeployedDiagram {
      * A runbook as it was deployed.
      *
      * @param name its display name
-     * @param acts its steps that act on hosts, in the order of the flows
      */
-    public record Drawn(String name, List<DrawnAct> acts) {
-        public Drawn {
-            acts = List.copyOf(acts);
+    public record Drawn(String name, DrawnRunbook runbook) {
+
+        /** Its steps that change hosts or send them commands, in the order in which a run reaches them. */
+        public List<DrawnAct> acts() {
+            return runbook.outline().acts();
         }
     }
 
@@ -74,6 +76,13 @@ public final class DeployedDiagram {
         ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
         return new Drawn(
                 definition.getName() == null ? definition.getKey() : definition.getName(),
-                DrawnAct.of(definition.getKey(), filesOf(definitionId), steps));
+                DrawnRunbook.of(definition.getKey(), filesOf(definitionId), shippedDiagrams(), steps));
+    }
+
+    /** Reads those in the jar, because an editor can change the folder that overrides them. */
+    private static Map<String, FileText> shippedDiagrams() {
+        Map<String, FileText> files = new TreeMap<>();
+        RunbookFiles.diagramsInJar().texts().forEach((name, text) -> files.put(name, FileText.of(text)));
+        return files;
     }
 }

@@ -38,6 +38,15 @@ record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
         }
     }
 
+    /** Reads the diagrams in the jar, whatever folder overrides them. */
+    static RunbookFiles diagramsInJar() {
+        try {
+            return inJar("processes", FileKind.DIAGRAM);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the diagrams in the jar cannot be read", e);
+        }
+    }
+
     private static RunbookFiles inFolder(Path folder, FileKind kind) throws IOException {
         Map<String, String> texts = new TreeMap<>();
         List<FolderRefusal> faults = new ArrayList<>();

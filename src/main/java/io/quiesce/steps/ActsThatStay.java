@@ -1,5 +1,6 @@
 package io.quiesce.steps;
 
+import io.quiesce.plan.StepKind;
 import io.quiesce.transcript.Transcript.ActLine;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,11 @@ final class ActsThatStay {
 
     /** Returns empty if the run carried out none of these acts. */
     static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> sentLines) {
-        String steps = rows.stream()
-                .filter(row -> sentLines.stream().anyMatch(sent -> isOf(row, rows, sent)))
+        List<DrawnRow> changes = rows.stream()
+                .filter(row -> row.kind() == StepKind.change && row.mark() != RowMark.REMOVED)
+                .toList();
+        String steps = changes.stream()
+                .filter(row -> sentLines.stream().anyMatch(sent -> isOf(row, changes, sent)))
                 .map(DrawnRow::step)
                 .distinct()
                 .collect(Collectors.joining(", "));

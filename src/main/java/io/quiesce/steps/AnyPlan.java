@@ -6,11 +6,15 @@ import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.StepRefused;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Reads the plan of a run, whatever its type. The survey step that made the plan supplies that type. */
@@ -37,7 +41,11 @@ public final class AnyPlan implements PlannedActs {
                 : PlanBody.wholePlan(plan.body(), survey.plan()).acts();
     }
 
-    /** @throws StepRefused if nobody has approved the plan of the run, or if it is not the one that was approved */
+    /**
+     * Returns the approved plan of a run.
+     *
+     * @throws StepRefused if nobody has approved it, or if it is not the one that was approved
+     */
     public Surveyed of(String rootId) {
         return plans.of(rootId)
                 .map(StoredPlan::survey)
@@ -47,22 +55,44 @@ public final class AnyPlan implements PlannedActs {
     }
 
     /**
-     * Checks that the approved plan contains the act that a step is about to carry out. Only values that were unknown
-     * at approval may differ. A run without a plan passes, as does a run whose plan an earlier release made.
+     * Checks that the approved plan lists the change that a step is about to make. Only values that were unknown at
+     * approval may differ. Without a plan there is nothing to compare: {@link ApprovalGuard} decides whether the run
+     * needs one.
      *
      * @param bean the bean name of the step
-     * @throws StepRefused if the plan lacks the act or is not approved
+     * @throws StepRefused if the plan lacks the change or is not approved
      */
     void require(Assignment assignment, String bean) {
-        Optional<List<DrawnRow>> agreed =
-                plans.of(assignment.rootId()).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        plans.of(assignment.rootId()).ifPresent(plan -> requireListed(plan, assignment, bean));
+    }
+
+    /**
+     * Like {@link #require}, for a read-only command. It passes until the approval, and if the plan is of an earlier
+     * release, which listed changes only.
+     */
+    void requireRead(Assignment assignment, String bean) {
+        plans.of(assignment.rootId())
+                .filter(plan -> plan.approvedBy() != null && PlanBody.listsEveryCommand(plan.body()))
+                .ifPresent(plan -> requireListed(plan, assignment, bean));
+    }
+
+    private void requireListed(StoredPlan plan, Assignment assignment, String bean) {
+        Optional<List<DrawnRow>> agreed = PlanBody.drawnRows(plan.body());
         if (agreed.isEmpty()) {
-            return;
+            return; // the first release stored no rows
         }
         of(assignment.rootId()); // throws unless the plan is approved
-        List<DrawnRow> intended = intendedRows(assignment, bean);
-        if (intended.stream().noneMatch(row -> agreed.get().stream().anyMatch(row::doesTheSameAs))) {
-            String detail = intended.stream()
+        boolean isWhole = PlanBody.listsEveryCommand(plan.body());
+        List<List<DrawnRow>> missing = intendedRows(assignment, bean).stream()
+                .map(rows -> isWhole ? rows : ReleasedRows.of(rows))
+                .filter(rows -> !rows.isEmpty())
+                .map(rows -> rows.stream()
+                        .filter(row -> agreed.get().stream().noneMatch(listed -> listed.covers(row)))
+                        .toList())
+                .toList();
+        if (missing.stream().noneMatch(List::isEmpty)) {
+            String detail = missing.stream()
+                    .flatMap(List::stream)
                     .findFirst()
                     .map(row -> ": %s, on %s".formatted(row.what(), row.where()))
                     .orElse("");
@@ -72,18 +102,22 @@ public final class AnyPlan implements PlannedActs {
         }
     }
 
-    /** Plans the step again, with the inputs that it has now. */
-    private List<DrawnRow> intendedRows(Assignment assignment, String bean) {
+    /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
+    private Collection<List<DrawnRow>> intendedRows(Assignment assignment, String bean) {
         Set<String> elements = new TreeSet<>();
-        DrawnPlan all = drawn.of(assignment.rootId(), act -> {
+        List<DrawnRow> all = drawn.rowsOf(assignment.rootId(), act -> {
             if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
                 return act;
             }
             elements.add(DrawnPlanner.element(act));
-            return act.with(assignment.inputs());
+            Map<String, String> inputs = new HashMap<>(assignment.inputs());
+            // a task of the same id in another phase must go on naming its own answer
+            inputs.put("keepAs", act.input("keepAs"));
+            return act.with(inputs);
         });
-        return all.rows().stream()
+        return all.stream()
                 .filter(row -> elements.contains(row.element()))
-                .toList();
+                .collect(Collectors.groupingBy(row -> row.details().path(), LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 }

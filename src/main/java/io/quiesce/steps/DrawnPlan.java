@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
  *
- * @param rows one for each command that changes something, in the order of the flows
+ * @param rows one for each command, in the order in which a run reaches them
  * @param findings findings about these commands, such as why one cannot be carried out
  */
 record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {

@@ -3,20 +3,44 @@ package io.quiesce.steps;
 import io.quiesce.command.FilledLine;
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedPower;
+import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.runbooks.rules.DrawnRunbook;
+import io.quiesce.runbooks.rules.Placement;
+import io.quiesce.steps.DrawnRow.Details;
+import io.quiesce.steps.DrawnRow.Part;
+import io.quiesce.steps.DrawnRow.Review;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Makes a {@link DrawnPlan} from the steps of a diagram. Pure. */
 final class DrawnPlanner {
 
-    private static final int LONGEST_CHECK = 60;
+    static final String START_APPLICATIONS = "start the applications that an earlier run has halted";
+
+    /** The steps of a stack are left to the plan of that stack. */
+    private static final Set<String> SHARED_STEPS = Set.of(
+            RunCommand.BEAN,
+            ActByCommand.BEAN,
+            SampleCommand.BEAN,
+            HaltApplications.BEAN,
+            StartApplications.BEAN,
+            ShutDownHosts.BEAN,
+            SwitchOnHosts.BEAN);
+
+    /** The inputs that rows show in their own fields. Any other input is listed as a setting. */
+    private static final Set<String> ROW_INPUTS =
+            Set.of("nodes", "atOnce", "ask", "command", "acts", "before", "after", "askOn");
 
     private final RunScope scope;
     private final Map<String, List<String>> knownValues;
@@ -35,14 +59,29 @@ final class DrawnPlanner {
     /** @param values the placeholder values known so far */
     static DrawnPlan plan(List<DrawnAct> acts, RunScope scope, Map<String, List<String>> values) {
         DrawnPlanner planner = new DrawnPlanner(scope, values);
+        if (acts.size() > DrawnRunbook.MAX_ACTS) {
+            planner.findings.add(Finding.blocks(
+                    scope.lease().runbook(),
+                    "With its phases the runbook has more than %d steps, which is the maximum for a plan."
+                            .formatted(DrawnRunbook.MAX_ACTS)));
+        }
         acts.forEach(planner::expectAnswer);
-        acts.forEach(planner::add);
+        acts.stream().filter(act -> lists(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
         return new DrawnPlan(planner.rows, planner.findings);
     }
 
+    /** Whether the step with this bean name gets rows. */
+    static boolean lists(String bean) {
+        return SHARED_STEPS.contains(bean);
+    }
+
+    static String element(DrawnAct act) {
+        return act.process() + "/" + act.element();
+    }
+
     private void expectAnswer(DrawnAct act) {
-        String name = input(act, "keepAs").strip();
+        String name = act.input("keepAs");
         if (!name.isEmpty()) {
             askingSteps.merge(name, act.name(), (one, other) -> one.equals(other) ? one : one + " or " + other);
             knownValues.remove(name);
@@ -50,105 +89,140 @@ final class DrawnPlanner {
     }
 
     private void add(DrawnAct act) {
-        Optional<String> description = describe(act);
-        if (hasNobodyToAsk(act)) {
-            findings.add(Finding.blocks(
-                    act.name(), "All nodes that could answer this step are left out. Leave one of them in."));
-        } else if (description.isPresent()) {
-            addRow(act, description.get());
-        }
-    }
-
-    private void addRow(DrawnAct act, String description) {
-        Optional<String> refusal = scope.refusal(input(act, "nodes"));
-        List<String> nodes = scope.remainingNodes(input(act, "nodes"));
+        Optional<String> refusal = scope.refusal(act.input("nodes"))
+                .or(() -> act.input("askOn").isEmpty() ? Optional.empty() : scope.refusal(act.input("askOn")));
         if (refusal.isPresent()) {
             findings.add(Finding.blocks(act.name(), refusal.get()));
-        } else if (nodes.isEmpty()) {
+        } else if (hasNobodyToAsk(act)) {
+            findings.add(Finding.blocks(
+                    act.name(), "All nodes that could answer this step are left out. Leave one of them in."));
+        } else if (scope.leavesOutAll(act.input("nodes"))) {
             findings.add(Finding.informs(act.name(), "All nodes of this step are left out, so it does nothing."));
         } else {
-            String atOnce = act.inputs().getOrDefault("atOnce", CommandPace.ALL);
-            String when = String.join("; ", act.conditions().when());
-            String after = String.join(" or ", act.after());
-            rows.add(new DrawnRow(
-                    element(act),
-                    act.name(),
-                    nodes,
-                    atOnce,
-                    description,
-                    when,
-                    act.conditions().forceful(),
-                    after));
+            addRows(act);
         }
     }
 
     private boolean hasNobodyToAsk(DrawnAct act) {
-        boolean needsAnswer = act.inputs().containsKey("command")
-                && !act.bean().equals(ActByCommand.BEAN)
-                && (!input(act, "acts").equals("yes") || !input(act, "keepAs").isEmpty());
-        return (needsAnswer && scope.leavesOutAll(input(act, "nodes"))) || scope.leavesOutAll(input(act, "askOn"));
+        boolean needsAnswer =
+                kindOf(act) != StepKind.change || !act.input("keepAs").isEmpty();
+        return (needsAnswer && scope.leavesOutAll(act.input("nodes"))) || scope.leavesOutAll(act.input("askOn"));
     }
 
-    /** Describes a step's act; empty if the step changes nothing or the plan of its stack covers it. */
-    private Optional<String> describe(DrawnAct act) {
-        return switch (act.bean()) {
-            case ActByCommand.BEAN, RunCommand.BEAN, SampleCommand.BEAN -> describeCommand(act);
-            case HaltApplications.BEAN -> Optional.of("halt what runs of: " + applicationsToHalt());
-            case StartApplications.BEAN -> Optional.of("start the applications that an earlier run has halted");
-            case ShutDownHosts.BEAN -> Optional.of("shut down");
-            case SwitchOnHosts.BEAN -> Optional.of("switch on");
-            default -> Optional.empty();
-        };
-    }
-
-    /** Returns empty for a read, but checks its lines too: services may already be down when a read fails. */
-    private Optional<String> describeCommand(DrawnAct act) {
-        List<String> parts = new ArrayList<>();
-        fillIn(act, "command").ifPresent(parts::add);
-        fillIn(act, "before").ifPresent(line -> parts.add("if " + condition(line)));
-        fillIn(act, "after").ifPresent(line -> parts.add("then wait until " + condition(line)));
-        return changesSomething(act) && !parts.isEmpty() ? Optional.of(String.join(", ", parts)) : Optional.empty();
-    }
-
-    private static String condition(String check) {
-        return "'%s' exits 0".formatted(Excerpt.of(check, LONGEST_CHECK));
-    }
-
-    /** Adds a blocking finding if the line cannot be filled in. */
-    private Optional<String> fillIn(DrawnAct act, String inputName) {
-        String line = input(act, inputName);
-        if (line.isBlank()) {
-            return Optional.empty();
+    private void addRows(DrawnAct act) {
+        switch (act.bean()) {
+            case HaltApplications.BEAN -> addHalt(act);
+            case StartApplications.BEAN -> addStart(act);
+            case ShutDownHosts.BEAN -> addCommand(act, "shut down", PlannedPower.OFF);
+            case SwitchOnHosts.BEAN -> addCommand(act, "switch on", PlannedPower.ON);
+            default -> {
+                addCheck(act, Part.BEFORE, fillIn(act, "before"));
+                addCommand(act, fillIn(act, "command"), null);
+                addCheck(act, Part.AFTER, fillIn(act, "after"));
+            }
         }
+    }
+
+    private void addHalt(DrawnAct act) {
+        List<Application> applications = scope.remainingApplications();
+        addCheck(act, Part.RUNNING, lines(applications, Application::running));
+        String halting = applications.isEmpty()
+                ? "nothing, for there is no application to halt"
+                : lines(applications, Application::halt);
+        addCommand(act, "halt what runs of: " + halting, null);
+    }
+
+    private void addStart(DrawnAct act) {
+        List<Application> applications = new ArrayList<>(scope.remainingApplications());
+        Collections.reverse(applications);
+        addCheck(act, Part.RUNNING, lines(applications, Application::running));
+        String starting = applications.isEmpty() ? "" : ", of: " + lines(applications, Application::start);
+        addCommand(act, START_APPLICATIONS + starting, null);
+    }
+
+    private static String lines(List<Application> applications, Function<Application, String> line) {
+        return applications.stream()
+                .map(application -> "%s (%s)".formatted(application.name(), line.apply(application)))
+                .collect(Collectors.joining(", "));
+    }
+
+    private void addCommand(DrawnAct act, String what, @Nullable PlannedPower power) {
+        List<String> settings = act.step().inputs().stream()
+                .filter(input -> !ROW_INPUTS.contains(input.name()))
+                .filter(input -> !act.input(input.name()).isEmpty())
+                .filter(input -> !act.input(input.name()).equals(input.defaultValue()))
+                .map(input -> "%s = %s".formatted(input.label(), act.input(input.name())))
+                .toList();
+        Details details = details(act, Part.COMMAND, settings, act.placement().exceptional() ? null : power);
+        addRow(act, act.input("nodes"), paceOf(act), what, details);
+    }
+
+    private void addCheck(DrawnAct act, Part part, String line) {
+        if (line.isEmpty()) {
+            return;
+        }
+        Details details = details(act, part, List.of(), null);
+        if (act.input("askOn").isEmpty()) {
+            addRow(act, act.input("nodes"), paceOf(act), line, details);
+        } else {
+            addRow(act, act.input("askOn"), CommandPace.ANY, line, details);
+        }
+    }
+
+    private static Details details(DrawnAct act, Part part, List<String> settings, @Nullable PlannedPower power) {
+        Placement placement = act.placement();
+        return new Details(
+                act.path(),
+                part,
+                part == Part.COMMAND ? kindOf(act) : StepKind.check,
+                settings,
+                String.join(", and ", placement.repeats()),
+                String.join(", and ", placement.parallel()),
+                power);
+    }
+
+    private void addRow(DrawnAct act, String selector, String atOnce, String what, Details details) {
+        rows.add(new DrawnRow(
+                element(act),
+                act.name(),
+                scope.remainingNodes(selector),
+                atOnce,
+                what,
+                String.join("; ", act.placement().when()),
+                act.placement().forceful(),
+                String.join(" or ", act.after()),
+                details,
+                Review.NONE));
+    }
+
+    static StepKind kindOf(DrawnAct act) {
+        if (act.bean().equals(SampleCommand.BEAN)) {
+            return StepKind.wait;
+        }
+        // an expression may evaluate to "yes" at run time
+        boolean isRead = act.bean().equals(RunCommand.BEAN) && Set.of("", "no").contains(act.input("acts"));
+        return isRead ? StepKind.read : StepKind.change;
+    }
+
+    private static String paceOf(DrawnAct act) {
+        if (kindOf(act) == StepKind.wait) {
+            return Set.of("", "first").contains(act.input("ask")) ? CommandPace.ANY : CommandPace.ALL;
+        }
+        return act.input("atOnce").isEmpty() ? CommandPace.ALL : act.input("atOnce");
+    }
+
+    /** Adds a blocking finding if the line cannot be filled in safely. */
+    private String fillIn(DrawnAct act, String inputName) {
+        String line = act.input(inputName);
         try {
-            return Optional.of(FilledLine.of(line).preview(knownValues, this::gap));
+            String filled = FilledLine.of(line).preview(knownValues, this::gap);
+            CommandInputs.valueFault(line, scope, knownValues)
+                    .ifPresent(fault -> findings.add(Finding.blocks(act.name(), fault)));
+            return filled;
         } catch (IllegalArgumentException unusable) {
             findings.add(Finding.blocks(act.name(), CommandInputs.lineFault(line, unusable)));
-            return Optional.empty();
+            return line;
         }
-    }
-
-    private static String input(DrawnAct act, String name) {
-        return act.inputs().getOrDefault(name, "");
-    }
-
-    static String element(DrawnAct act) {
-        return act.process() + "/" + act.element();
-    }
-
-    private String applicationsToHalt() {
-        List<Application> applications = scope.remainingApplications();
-        return applications.isEmpty()
-                ? "nothing, for there is no application to halt"
-                : applications.stream()
-                        .map(application -> "%s (%s)".formatted(application.name(), application.halt()))
-                        .collect(Collectors.joining(", "));
-    }
-
-    private static boolean changesSomething(DrawnAct act) {
-        return act.bean().equals(ActByCommand.BEAN)
-                // an expression may evaluate to "yes" at run time
-                || (act.bean().equals(RunCommand.BEAN) && !Set.of("", "no").contains(input(act, "acts")));
     }
 
     private String gap(String name) {

@@ -16,6 +16,9 @@ public final class PlanBody {
     /** The JSON field that holds the diagram's own acts. Plans stored by an earlier release lack it. */
     private static final String DRAWN = "drawn";
 
+    /** The JSON field that says that the rows list every command. Those of earlier releases list changes only. */
+    private static final String EVERY_COMMAND = "listsEveryCommand";
+
     private static final String SUBJECT = "the plan of a run";
 
     private PlanBody() {}
@@ -24,7 +27,7 @@ public final class PlanBody {
         ObjectNode body = (ObjectNode) Json.treeOf(plan);
         drawn.findings().forEach(finding -> body.withArray("findings").add(Json.treeOf(finding)));
         body.set(DRAWN, Json.treeOf(drawn.rows()));
-        return body.put(SHOWN, viewDigest).toString();
+        return body.put(EVERY_COMMAND, true).put(SHOWN, viewDigest).toString();
     }
 
     public static List<Finding> findings(String body) {
@@ -36,12 +39,16 @@ public final class PlanBody {
         return rows.isArray() ? Optional.of(List.of(Json.read(SUBJECT, rows, DrawnRow[].class))) : Optional.empty();
     }
 
+    static boolean listsEveryCommand(String body) {
+        return tree(body).path(EVERY_COMMAND).asBoolean();
+    }
+
     static Optional<String> viewDigest(String body) {
         return Optional.of(tree(body).path(SHOWN).asText()).filter(digest -> !digest.isEmpty());
     }
 
     static <T> T plan(String body, Class<T> type) {
-        return Json.read(SUBJECT, tree(body).remove(List.of(SHOWN, DRAWN)), type);
+        return Json.read(SUBJECT, tree(body).remove(List.of(SHOWN, EVERY_COMMAND, DRAWN)), type);
     }
 
     static WholePlan wholePlan(String body, Class<? extends Surveyed> type) {

@@ -3,6 +3,7 @@ package io.quiesce.steps;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.PlannedPower;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,18 +25,42 @@ record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed.WithPl
             return plan.hash();
         }
         Canonical text = new Canonical(plan.hash());
-        drawn.forEach(row -> text.add(row.element())
-                .list(row.atOnce(), row.nodes())
-                .add(row.what())
-                .add(row.when())
-                .add(String.valueOf(row.forceful())));
+        for (DrawnRow row : drawn) {
+            text.add(row.element())
+                    .list(row.atOnce(), row.nodes())
+                    .add(row.what())
+                    .add(row.when())
+                    .add(String.valueOf(row.forceful()));
+            if (!row.details().equals(DrawnRow.Details.NONE)) {
+                addDetails(row, text);
+            }
+        }
         return text.sha256();
+    }
+
+    /** Takes fields and no sentences, so that a stored plan keeps its hash when the wording changes. */
+    private static void addDetails(DrawnRow row, Canonical text) {
+        DrawnRow.Details details = row.details();
+        text.list(details.part().name(), details.path())
+                .list(details.kind().name(), details.settings())
+                .add(details.repeat())
+                .add(details.parallel())
+                .add(row.after())
+                .add(row.status().name())
+                .add(row.mark().name());
     }
 
     @Override
     public List<PlannedAct> acts() {
-        Stream<PlannedAct> ofDiagram = drawn.stream().map(row -> new PlannedAct(row.where(), row.description(false)));
-        return Stream.concat(plan.acts().stream(), ofDiagram).toList();
+        return Stream.concat(plan.acts().stream(), drawn.stream().flatMap(WholePlan::actsOf))
+                .toList();
+    }
+
+    /** A power change has one act for each node, like those of the stacks. */
+    private static Stream<PlannedAct> actsOf(DrawnRow row) {
+        PlannedPower power = row.willRun() ? row.details().power() : null;
+        Stream<String> places = power == null ? Stream.of(row.where()) : row.nodes().stream();
+        return places.map(where -> new PlannedAct(where, row.description(false), power, row.kind()));
     }
 
     @Override

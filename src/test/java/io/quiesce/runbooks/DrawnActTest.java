@@ -3,6 +3,7 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.runbooks.rules.DrawnRunbook;
 import io.quiesce.work.StepCatalogue;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,9 @@ class DrawnActTest {
     private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 
     private static List<DrawnAct> acts(String runbook, Map<String, String> files) {
-        return DrawnAct.of(runbook, Shipped.submission(files).files(), STEPS);
+        return DrawnRunbook.of(runbook, Shipped.submission(files).files(), Map.of(), STEPS)
+                .outline()
+                .acts();
     }
 
     @Test
@@ -48,8 +51,8 @@ class DrawnActTest {
         assertThat(acts).extracting(DrawnAct::name).containsExactly("Set noout", "Stop clients", "Stop OSDs");
         assertThat(acts.get(0).inputs()).containsEntry("command", "ceph osd set noout");
         assertThat(acts)
-                .extracting(drawn -> drawn.conditions().when())
-                .containsExactly(List.of(), List.of("Any client left? yes"), List.of());
+                .extracting(drawn -> drawn.placement().when())
+                .containsExactly(List.of(), List.of("Any client left? yes [${left != '0'}]"), List.of());
         assertThat(acts)
                 .extracting(DrawnAct::after)
                 .containsExactly(List.of(), List.of("Set noout"), List.of("Stop clients", "Set noout"));
@@ -101,7 +104,7 @@ class DrawnActTest {
                 .done());
 
         assertThat(acts("x", Map.of("x.bpmn", diagram)))
-                .extracting(drawn -> drawn.conditions().forceful())
+                .extracting(drawn -> drawn.placement().forceful())
                 .containsExactly(forceful);
     }
 
@@ -122,11 +125,23 @@ class DrawnActTest {
                 .extracting(DrawnAct::bean)
                 .containsSubsequence("askVirtualMachinesToStop", "beginFlush", "deleteSnapshots", "powerOffNodes");
         DrawnAct destroy = only(acts, "destroyVirtualMachines");
-        assertThat(destroy.conditions().when()).anyMatch(when -> when.contains("destroy"));
-        assertThat(destroy.conditions().forceful()).isTrue();
+        assertThat(destroy.placement().when()).anyMatch(when -> when.contains("destroy"));
+        assertThat(destroy.placement().forceful()).isTrue();
         DrawnAct flush = only(acts, "beginFlush");
         assertThat(flush.after()).contains("Stop virtual machines");
-        assertThat(flush.conditions().forceful()).isFalse();
+        assertThat(flush.placement().forceful()).isFalse();
+    }
+
+    @Test
+    void ofAShippedRunbookComeAfterItsApprovalWhichIsNoConditionOfTheirs() {
+        List<DrawnAct> acts = Shipped.RUNBOOKS.stream()
+                .flatMap(runbook -> acts(runbook.id(), runbook.resources()).stream())
+                .toList();
+
+        assertThat(acts).isNotEmpty().allSatisfy(act -> {
+            assertThat(act.stage()).isEqualTo(DrawnAct.Stage.LATER);
+            assertThat(act.placement().when()).noneMatch(when -> when.contains("[${planDecision == 'approve'}]"));
+        });
     }
 
     private static DrawnAct only(List<DrawnAct> acts, String bean) {

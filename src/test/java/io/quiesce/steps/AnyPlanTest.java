@@ -8,6 +8,7 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.rules.DrawnAct;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.StepRefused;
@@ -56,7 +57,11 @@ class AnyPlanTest {
     }
 
     private void plan() {
-        planHash = approved.keep(RUN, new SurveyedDiagram("test-ovs", false, List.of()), LOOK, Map.of())
+        planHash = approved.keep(
+                        RUN,
+                        new SurveyedDiagram("test-ovs", false, List.of()),
+                        LOOK,
+                        new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
                 .hash();
     }
 

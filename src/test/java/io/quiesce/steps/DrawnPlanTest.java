@@ -4,24 +4,27 @@ import static io.quiesce.steps.PlanFixtures.TEST_OVS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.PlannedPower;
+import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.runbooks.rules.Placement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrawnPlanTest {
 
     private static DrawnAct command(String name, Map<String, String> inputs, String... when) {
-        return new DrawnAct(
-                "x",
-                "Task_" + name,
-                name,
-                "runCommand",
-                inputs,
-                new DrawnAct.ReachConditions(List.of(when), false),
-                List.of("Look"));
+        return PlanFixtures.act(
+                name, "runCommand", inputs, new Placement(List.of(when), List.of(), List.of(), false, false));
     }
 
     private static DrawnPlan plan(DrawnAct... acts) {
@@ -36,7 +39,7 @@ class DrawnPlanTest {
     }
 
     @Test
-    void tellsEachCommandThatChangesSomethingWithItsNodesAndItsLine() {
+    void listsEachCommandWithItsNodesAndItsLine() {
         DrawnPlan plan = plan(
                 command("Look", Map.of("nodes", "all", "command", "count", "keepAs", "osds")),
                 command(
@@ -52,18 +55,14 @@ class DrawnPlanTest {
 
         assertThat(plan.findings()).isEmpty();
         assertThat(plan.rows())
+                .extracting(DrawnRow::kind, DrawnRow::where, row -> row.description(false))
                 .containsExactly(
-                        new DrawnRow(
-                                "x/Task_Stop",
-                                "Stop",
-                                List.of("n1", "n2", "n3"),
-                                "1",
-                                "stop 'a b' ‹osds, from 'Look'› ‹node›",
-                                "Any left? yes; Sure? yes",
-                                false,
-                                "Look"),
-                        new DrawnRow("x/Task_Set", "Set", List.of("n2"), "any", "set", "", false, "Look"));
-        assertThat(plan.rows()).extracting(DrawnRow::where).containsExactly("n1, n2, n3, one after the other", "n2");
+                        tuple(StepKind.read, "n1, n2, n3", "Look: read-only: count (Keep the answer as = osds)"),
+                        tuple(
+                                StepKind.change,
+                                "n1, n2, n3, one after the other",
+                                "Stop: stop 'a b' ‹osds, from 'Look'› ‹node› (only if: Any left? yes; Sure? yes)"),
+                        tuple(StepKind.change, "n2", "Set: set"));
     }
 
     @Test
@@ -77,11 +76,10 @@ class DrawnPlanTest {
         assertThat(plan.rows()).singleElement().satisfies(row -> assertThat(row.nodes())
                 .containsExactly("n2", "n3"));
         assertThat(plan.findings())
+                .filteredOn(finding -> !finding.subject().equals("n1"))
                 .extracting(Finding::subject, Finding::severity)
                 .containsExactlyInAnyOrder(
-                        tuple("Sync", FindingSeverity.INFORMS),
-                        tuple("Look", FindingSeverity.BLOCKS),
-                        tuple("n1", FindingSeverity.NEEDS_CONSENT));
+                        tuple("Sync", FindingSeverity.INFORMS), tuple("Look", FindingSeverity.BLOCKS));
     }
 
     @Test
@@ -130,17 +128,110 @@ class DrawnPlanTest {
     }
 
     @Test
-    void tellsTheChecksAroundACommand() {
-        assertThat(plan(command(
-                                "Stop",
-                                Map.of(
-                                        "nodes", "all",
-                                        "command", "stop",
-                                        "acts", "yes",
-                                        "before", "may-go {{each}}",
-                                        "after", "is-back {{pool}}")))
-                        .rows())
+    void listsTheChecksAroundACommandUncutAndWithTheirNodes() {
+        String longCheck = "x".repeat(400) + " && ok-to-stop";
+        DrawnAct stop = command(
+                "Stop",
+                Map.of(
+                        "nodes", "n2, n3",
+                        "command", "stop",
+                        "acts", "yes",
+                        "before", longCheck + " {{each}}",
+                        "after", "is-back {{pool}}",
+                        "askOn", "n1, n2"));
+
+        assertThat(plan(stop).rows())
+                .extracting(DrawnRow::kind, DrawnRow::where, DrawnRow::what)
+                .containsExactly(
+                        tuple(StepKind.check, "one of n1, n2", longCheck + " ‹node›"),
+                        tuple(StepKind.change, "n2, n3", "stop"),
+                        tuple(StepKind.check, "one of n1, n2", "is-back 'a b'"));
+    }
+
+    @Test
+    void listsNoCheckThatTheStepWouldNotRun() {
+        DrawnAct act = PlanFixtures.act(
+                "Stop", "actByCommand", Map.of("nodes", "all", "command", "stop", "before", "ok-to-stop"));
+
+        assertThat(plan(act).rows()).extracting(DrawnRow::what).containsExactly("stop");
+    }
+
+    @Test
+    void blocksAValueThatASecondShellWouldRun() {
+        assertThat(plan(command("Log", Map.of("nodes", "all", "command", "sh -c 'echo '{{pool}}")))
+                        .findings())
+                .extracting(Finding::subject, Finding::severity)
+                .containsExactly(tuple("Log", FindingSeverity.BLOCKS));
+    }
+
+    @Test
+    void listsTheLinesOfTheApplications() {
+        Cluster cluster = new Cluster(
+                "c",
+                TEST_OVS.stack(),
+                TEST_OVS.nodes(),
+                List.of(),
+                List.of(new Application("db", "db up", "db halt", "db start")));
+        List<DrawnAct> acts = List.of(
+                PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all")),
+                PlanFixtures.act("Start", "startApplications", Map.of("nodes", "all")));
+
+        List<DrawnRow> rows =
+                DrawnPlanner.plan(acts, PlanFixtures.whole(cluster), Map.of()).rows();
+
+        assertThat(rows)
                 .extracting(DrawnRow::what)
-                .containsExactly("stop, if 'may-go ‹node›' exits 0, then wait until 'is-back 'a b'' exits 0");
+                .containsExactly(
+                        "db (db up)",
+                        "halt what runs of: db (db halt)",
+                        "db (db up)",
+                        "start the applications that an earlier run has halted, of: db (db start)");
+        assertThat(ReleasedRows.of(rows))
+                .extracting(DrawnRow::what)
+                .containsExactly(
+                        "halt what runs of: db (db halt)", "start the applications that an earlier run has halted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "runCommand, command, look || true",
+        "runCommand, exitCodes, '0, 1'",
+        "runCommand, onFailure, note",
+        "runCommand, within, PT2S",
+        "runCommand, answer, lines",
+        "runCommand, acts, yes",
+        "runCommand, after, check",
+        "sampleCommand, left, lines",
+        "sampleCommand, nodes, n1"
+    })
+    void everyInputShowsInThePlanAndInItsFingerprint(String bean, String input, String value) {
+        Map<String, String> inputs = new HashMap<>(Map.of("nodes", "all", "command", "look"));
+        WholePlan before = whole(PlanFixtures.act("Look", bean, inputs));
+        inputs.put(input, value);
+        WholePlan after = whole(PlanFixtures.act("Look", bean, inputs));
+
+        assertThat(after.hash()).isNotEqualTo(before.hash());
+        assertThat(after.acts()).isNotEqualTo(before.acts());
+    }
+
+    @Test
+    void aPowerStepPlansThePowerOfEachNodeUnlessItHandlesAnEvent() {
+        Placement onAbort = new Placement(List.of("abort"), List.of(), List.of(), false, true);
+
+        WholePlan plan = whole(
+                PlanFixtures.act("Off", "shutDownHosts", Map.of("nodes", "n1, n2")),
+                PlanFixtures.act("On", "switchOnHosts", Map.of("nodes", "n3")),
+                PlanFixtures.act("Undo", "switchOnHosts", Map.of("nodes", "n1"), onAbort));
+
+        assertThat(plan.acts())
+                .filteredOn(act -> act.power() != null)
+                .extracting(PlannedAct::where, PlannedAct::power)
+                .containsExactly(
+                        tuple("n1", PlannedPower.OFF), tuple("n2", PlannedPower.OFF), tuple("n3", PlannedPower.ON));
+    }
+
+    private static WholePlan whole(DrawnAct... acts) {
+        return new WholePlan(
+                new SurveyedDiagram("test-ovs", false, List.of()), plan(acts).rows());
     }
 }

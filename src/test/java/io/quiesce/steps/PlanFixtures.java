@@ -7,8 +7,11 @@ import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.runbooks.rules.DrawnAct;
+import io.quiesce.runbooks.rules.Placement;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.StepCatalogue;
+import io.quiesce.work.StepDescription;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,6 +29,8 @@ final class PlanFixtures {
     static final Cluster TEST_OVS = cluster("test-ovs");
 
     static final DrawnPlan NOTHING_DRAWN = new DrawnPlan(List.of(), List.of());
+
+    static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 
     private PlanFixtures() {}
 
@@ -60,7 +65,13 @@ final class PlanFixtures {
     }
 
     static DrawnAct act(String name, String bean, Map<String, String> inputs) {
-        return new DrawnAct("x", "Task_" + name, name, bean, inputs, DrawnAct.ReachConditions.ALWAYS, List.of());
+        return act(name, bean, inputs, Placement.ALWAYS);
+    }
+
+    static DrawnAct act(String name, String bean, Map<String, String> inputs, Placement placement) {
+        StepDescription step = STEPS.find(bean).orElseThrow();
+        return new DrawnAct(
+                "x", List.of("Task_" + name), name, step, inputs, placement, DrawnAct.Stage.LATER, List.of());
     }
 
     static RunScope whole(Cluster cluster) {

@@ -1,0 +1,35 @@
+package io.quiesce.steps;
+
+import io.quiesce.plan.StepKind;
+import io.quiesce.steps.DrawnRow.Part;
+import java.util.List;
+
+/** Words a change as earlier releases stored it, so that the runs that they planned can go on. Pure. */
+final class ReleasedRows {
+
+    private static final int MAX_CHECK_LENGTH = 60;
+
+    private ReleasedRows() {}
+
+    /** @param rows the rows of one step; returns one row for a change, with the start of its checks, and else none */
+    static List<DrawnRow> of(List<DrawnRow> rows) {
+        String checks = check(rows, Part.BEFORE, ", if ") + check(rows, Part.AFTER, ", then wait until ");
+        return rows.stream()
+                .filter(row -> row.kind() == StepKind.change)
+                .map(row -> new DrawnRow(
+                        row.element(), row.step(), row.nodes(), row.atOnce(), line(row) + checks, "", false, ""))
+                .toList();
+    }
+
+    private static String line(DrawnRow row) {
+        return row.what().startsWith(DrawnPlanner.START_APPLICATIONS) ? DrawnPlanner.START_APPLICATIONS : row.what();
+    }
+
+    private static String check(List<DrawnRow> rows, Part part, String lead) {
+        return rows.stream()
+                .filter(row -> row.details().part() == part)
+                .findFirst()
+                .map(row -> "%s'%s' exits 0".formatted(lead, Excerpt.of(row.what(), MAX_CHECK_LENGTH)))
+                .orElse("");
+    }
+}
