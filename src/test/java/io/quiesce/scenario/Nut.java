@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,12 +34,17 @@ final class Nut implements AutoCloseable {
             List.of("curl", "sed", "cat", "mv", "rm", "touch", "date", "sleep", "cp", "chmod", "chgrp");
     private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
     private static final String NOBODY = "65534";
+
+    /** Takes the place of the account {@code nut}, which only an installed package has. */
+    private static final String USER = IS_ROOT ? "nobody" : System.getProperty("user.name");
+
     private static final int TIMER_SECONDS = 8;
 
     private final Path root;
     private final int upsdPort = Unpacked.freePort();
     private final int quiescePort;
     private final List<Process> daemons = new ArrayList<>();
+    private int changes;
 
     Nut(Path root, int quiescePort) {
         this.root = root;
@@ -64,11 +71,11 @@ final class Nut implements AutoCloseable {
                 script,
                 text.replace("/etc/quiesce-ups", root + "/etc/quiesce-ups").replace("/run/", root + "/run/"));
 
-        daemon("myups", "dummy-ups", "-D", "-i", "1", "-a", "myups");
-        daemon("other", "dummy-ups", "-D", "-i", "1", "-a", "other");
+        daemon("myups", "dummy-ups", "-D", "-u", USER, "-i", "1", "-a", "myups");
+        daemon("other", "dummy-ups", "-D", "-u", USER, "-i", "1", "-a", "other");
         await().atMost(Runs.PATIENCE).until(() -> Stream.of("myups", "other")
                 .allMatch(ups -> Files.exists(root.resolve("run/nut/dummy-ups-" + ups))));
-        daemon("upsd", "upsd", "-D");
+        daemon("upsd", "upsd", "-D", "-u", USER);
         await().atMost(Runs.PATIENCE).ignoreExceptions().until(() -> shell(
                         "upsc %s ups.status".formatted(name("myups")))
                 .contains("OL"));
@@ -151,7 +158,10 @@ final class Nut implements AutoCloseable {
 
     /** Changes what a supply reports. */
     void set(String ups, String status, int runtimeSeconds) throws IOException {
-        Path next = write("next.dev", "ups.status: %s\nbattery.runtime: %d\n".formatted(status, runtimeSeconds));
+        // the runtime comes first, because the driver derives a low battery from it when it reads the status
+        Path next = write("next.dev", "battery.runtime: %d\nups.status: %s\n".formatted(runtimeSeconds, status));
+        // the driver notices a change by the modification time, in whole seconds
+        Files.setLastModifiedTime(next, FileTime.from(++changes, TimeUnit.SECONDS));
         Files.move(next, root.resolve("etc/nut/" + ups + ".dev"), StandardCopyOption.ATOMIC_MOVE);
     }
 
