@@ -12,6 +12,7 @@ import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
@@ -53,10 +54,14 @@ final class NodeProbes {
         return !nodes.isEmpty() && pass.test(nodes.subList(0, 1)) && pass.test(nodes.subList(1, nodes.size()));
     }
 
-    /** Whether the BMC of each of these nodes reports a power state. */
-    boolean bmcsAnswer(Collection<Target> nodes, String run, String person) {
+    /** Asks the BMCs of these nodes in turn, until one reports no power state. Returns empty if they all do. */
+    Optional<PowerUnknown> firstBmcFailure(Collection<Target> nodes, String run, String person) {
         Power power = new Power(runner(run, person));
-        return nodes.stream().noneMatch(node -> power.read(node) instanceof PowerUnknown);
+        return nodes.stream()
+                .map(power::read)
+                .filter(PowerUnknown.class::isInstance)
+                .map(PowerUnknown.class::cast)
+                .findFirst();
     }
 
     private CommandRunner runner(String run, String person) {

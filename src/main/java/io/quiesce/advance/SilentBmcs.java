@@ -6,12 +6,16 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.steps.PlanBody;
 import io.quiesce.work.DatabaseTrouble;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -58,6 +62,9 @@ final class SilentBmcs implements DisposableBean {
     private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("silent-bmcs"));
 
     private final AtomicBoolean busy = new AtomicBoolean();
+
+    /** The runs in which a BMC refused the login. More tries would only get the account locked. */
+    private final Set<String> loginRefused = ConcurrentHashMap.newKeySet();
 
     SilentBmcs(
             PowerFailureRuns runs,
@@ -113,9 +120,15 @@ final class SilentBmcs implements DisposableBean {
                 .filter(plan -> plan.lastAgreed().isEmpty())
                 .map(plan -> onlyObstacles(cluster, PlanBody.findings(plan.body())))
                 .orElse(List.of());
-        if (!silent.isEmpty()
-                && !approvals.of(cluster, question.failure()).isEmpty()
-                && probes.bmcsAnswer(silent, question.run(), question.reportedBy())) {
+        if (silent.isEmpty()
+                || loginRefused.contains(question.run())
+                || approvals.of(cluster, question.failure()).isEmpty()) {
+            return;
+        }
+        Optional<PowerUnknown> failure = probes.firstBmcFailure(silent, question.run(), question.reportedBy());
+        if (failure.filter(PowerUnknown::loginRefused).isPresent()) {
+            loginRefused.add(question.run());
+        } else if (failure.isEmpty()) {
             onBehalf.ofOperator(
                     question.reportedBy(),
                     () -> transaction.executeWithoutResult(status -> replace(question, cluster)));

@@ -15,6 +15,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails, and nobody is there to answer. */
 class PowerFailureIT extends PowerScenarioIT {
@@ -70,6 +73,39 @@ class PowerFailureIT extends PowerScenarioIT {
         assertThat(repeated.status()).isEqualTo(200);
         assertThat(repeated.body().at("/0/run").asText()).isEqualTo(rejected.id());
         assertThat(leases()).isZero();
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void installedCopiesOfTheEarlierScriptGoOnWorking() throws IOException {
+        callScript("src/test/resources/ups/first-version", "fails");
+        Run run = awaitShutdown();
+
+        callScript("src/test/resources/ups/first-version", "back");
+
+        assertThat(endWithoutPeople(run)).isEqualTo("End_PlanWasRejected");
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void aBmcThatRefusesTheLoginIsAskedOnlyOnceMore(@Autowired ApplicationContext context) {
+        approveInAdvance();
+        hosts.fault("ovs-e1", "bmc-wrong-password", Map.of());
+        Run run = reportPowerFailure(() -> {});
+        await().atMost(PATIENCE).until(() -> probesOutsideSteps(run) > 0);
+
+        ReflectionTestUtils.invokeMethod(context.getBean("silentBmcs"), "probeAll");
+
+        assertThat(probesOutsideSteps(run)).isOne();
+        run.delete();
+    }
+
+    private long probesOutsideSteps(Run run) {
+        String sql =
+                "select count(*) from command where root_id = ? and step = 'Power failure' and ended_at is not null";
+        return jdbc.sql(sql).param(run.id()).query(Long.class).single();
     }
 
     /** Without its state file, the script of earlier releases goes on repeating a refused report after the failure. */
@@ -154,7 +190,8 @@ class PowerFailureIT extends PowerScenarioIT {
                 .contains(LabHosts.CLUSTER + ": approved", "batteries")
                 .doesNotContain("Ask an approver");
 
-        Run run = reportByUpsScript();
+        callScript("docs/ups/quiesce-power-failure", "fails");
+        Run run = awaitShutdown();
         String task = run.awaitTask("Task_ApprovePlan");
 
         await().atMost(PATIENCE)
@@ -211,11 +248,11 @@ class PowerFailureIT extends PowerScenarioIT {
                 .toString();
     }
 
-    /** Reports a power failure as a UPS daemon does. */
-    private Run reportByUpsScript() throws IOException {
+    /** Calls a script as a UPS daemon does. */
+    private void callScript(String path, String event) throws IOException {
         Path login =
                 Files.writeString(directory.resolve("login"), "machine 127.0.0.1 login powersupply password lab\n");
-        ProcessBuilder script = new ProcessBuilder("docs/ups/quiesce-power-failure", "fails").inheritIO();
+        ProcessBuilder script = new ProcessBuilder(path, event).inheritIO();
         script.environment()
                 .putAll(Map.of(
                         "QUIESCE_LOGIN",
@@ -227,7 +264,6 @@ class PowerFailureIT extends PowerScenarioIT {
                         "QUIESCE_LATEST",
                         directory.resolve("latest").toString()));
         script.start();
-        return awaitShutdown();
     }
 
     @Tag("matrix")
