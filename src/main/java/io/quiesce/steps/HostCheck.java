@@ -5,7 +5,6 @@ import io.quiesce.command.Programs;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.hosts.Identity;
-import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.DeployedDiagram;
 import io.quiesce.runbooks.DiagramFindings;
@@ -108,20 +107,21 @@ public final class HostCheck {
         findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
         Set<String> going = goingOff(acts, scope);
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
-        findings.addAll(beforeOff(scope.cluster(), going, up.values(), runner));
+        findings.addAll(beforeOff(scope, going, up.values(), runner));
         findings.addAll(leftOut(scope, runner));
         return findings;
     }
 
     private List<Finding> beforeOff(
-            Cluster cluster, Set<String> going, Collection<InspectedHost> up, CommandRunner runner) {
+            RunScope scope, Set<String> going, Collection<InspectedHost> up, CommandRunner runner) {
         if (going.isEmpty()) {
             return List.of();
         }
         List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
         List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, going, engineHost.ids()));
-        controllers.beforeShutdown(cluster.name(), runner).stream()
-                .filter(finding -> going.contains(finding.subject()))
+        // a swapped BMC shows at both of its nodes, so the nodes that stay on count too
+        controllers.beforeShutdown(scope.cluster().name(), runner).stream()
+                .filter(finding -> !scope.leaveOut().has(finding.subject()))
                 .forEach(findings::add);
         return findings;
     }
