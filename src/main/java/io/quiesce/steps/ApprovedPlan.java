@@ -86,11 +86,6 @@ public final class ApprovedPlan {
         return new ShownPlan(hash, stored.forForm(rootId));
     }
 
-    /** Stores a plan whose view has only the diagram's steps. */
-    ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, java.util.Map<String, String> ignored) {
-        return keep(rootId, plan, survey, new PlanView("", "", "", "", null, null, List.of(), List.of(), null, null));
-    }
-
     /** Plans of earlier releases have no digest of their view. */
     private static String fingerprint(Surveyed plan, Optional<String> viewDigest) {
         return viewDigest.isEmpty()

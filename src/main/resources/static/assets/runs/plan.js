@@ -169,18 +169,19 @@ function editSummary(steps) {
     .join(', ');
 }
 
-function drawnStep({ name, command, when, repeats, after, settings, status, forceful, mark, shipped }) {
+function drawnStep({ name, purpose, command, when, repeats, parallel, after, settings, status, forceful, mark, shipped }) {
   const tag = (text, className) => text ? element('span', { class: `plan-tag ${className}`, text }) : null;
   const remark = (label, text) => text ? element('p', {}, element('strong', { text: label }), ` ${text}`) : null;
   return [
     element('p', {}, tag(MARKS[mark], 'plan-mark'), tag(status, ''), tag(forceful && 'Forceful', 'plan-forceful'),
-      element('span', { class: 'plan-name', text: name })),
+      element('span', { class: 'plan-name', text: name }), purpose ? quiet(` \u00b7 ${purpose}`) : null),
     element('pre', { text: command }),
     remark('Only if:', when),
     remark('Repeats:', repeats),
+    remark('In parallel:', parallel),
     remark('After:', after),
     settings.length > 0 ? element('p', { class: 'plan-quiet', text: settings.join('; ') }) : null,
     mark === 'removed' ? remark('Not run.', 'The shipped runbook has this step here.') : null,
-    shipped ? element('div', { class: 'plan-shipped' }, 'Shipped runbook:', element('pre', { text: shipped })) : null,
+    shipped ? element('div', { class: 'plan-shipped' }, 'Before the edit:', element('pre', { text: shipped })) : null,
   ];
 }

@@ -6,9 +6,11 @@ import java.util.List;
  * A step that an editor drew, in the parts that a page sets apart. Nothing is cut. A text that does not apply is empty.
  *
  * @param name the name of its task
+ * @param purpose what the command is for, if its step has several
  * @param pace on how many nodes it runs at a time, in words
  * @param when the condition under which it runs
  * @param repeats how often it runs, in words
+ * @param parallel the parallel branch that it is in
  * @param after the preceding step, if the row's position does not tell it
  * @param settings its further inputs, each with its label
  * @param status whether a step before the approval has run, in words
@@ -18,11 +20,13 @@ import java.util.List;
  */
 public record DrawnStep(
         String name,
+        String purpose,
         String command,
         List<String> nodes,
         String pace,
         String when,
         String repeats,
+        String parallel,
         String after,
         List<String> settings,
         String status,
