@@ -22,7 +22,9 @@ import org.springframework.stereotype.Component;
 @Component
 final class FailureQuestions {
 
-    /** The group under which Quiesce answers. */
+    /** The user name and the group under which Quiesce answers. */
+private static final String ITSELF = "Quiesce";
+
     private static final String OPERATOR = "operator";
 
     private final TaskQuestions questions;
@@ -66,13 +68,13 @@ final class FailureQuestions {
                 .map(DecisionScope::step)
                 .orElse("");
         return decisions.of(rootId).stream()
-                .filter(decision -> decision.is(RETRY) && !decision.isByPerson())
+                .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
                 .filter(decision -> decision.step().equals(step))
                 .count();
     }
 
     void retry(String task, String comment) {
-        identity.setAuthentication(Decision.QUIESCE, List.of(OPERATOR));
+        identity.setAuthentication(ITSELF, List.of(OPERATOR));
         try {
             forms.submitTaskForm(task, Map.of("decision", RETRY, "comment", comment));
         } finally {

@@ -21,8 +21,7 @@ public record Decision(
         boolean forceful,
         Optional<Confirmation> confirmation) {
 
-    /** The name under which Quiesce answers by itself. */
-    public static final String QUIESCE = "Quiesce";
+    
 
     public static final String RETRY = "retry";
     public static final String SKIP = "skip";
@@ -41,9 +40,7 @@ public record Decision(
         return choice.equals(wanted) && confirmation.isPresent();
     }
 
-    public boolean isByPerson() {
-        return !person.equals(QUIESCE);
-    }
+    
 
     public Optional<String> confirmedBy() {
         return confirmation.map(Confirmation::person);

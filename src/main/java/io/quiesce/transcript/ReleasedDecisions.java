@@ -27,7 +27,7 @@ public final class ReleasedDecisions {
             "Run command on nodes", "runCommand",
             "Wait until", "sampleCommand",
             "Wait until nodes are down", "waitUntilDown",
-            "Cut off nodes", "forceOffNodes");
+            "Record what runs", "recordRunningVirtualMachines");
 
     private static final Map<String, String> BEAN_BY_FORCE = Map.of(
             "destroy", "sampleVirtualMachines",

@@ -307,7 +307,7 @@ public final class Transcript {
                 .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
     }
 
-    /** The last decisions of a run, the latest first. */
+    /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
     public List<RecordedDecision> lastDecisions(String rootId, int atMost) {
         String sql =
                 """
@@ -317,23 +317,7 @@ public final class Transcript {
         return jdbc.sql(sql).param(rootId).query(RecordedDecision.class).list();
     }
 
-    /** Returns the data shown by each task of the run that was answered with this choice, as JSON. */
-    public List<String> shownWhen(String rootId, String choice) {
-        String sql = "select shown from decision where root_id = ? and choice = ? order by no";
-        return jdbc.sql(sql).params(rootId, choice).query(String.class).list();
-    }
-
-    /** Like {@link #shownWhen(String, String)}, but only for the answers of one person. */
-    public List<String> shownWhen(String rootId, String choice, String person) {
-        String sql = "select shown from decision where root_id = ? and choice = ? and person = ? order by no";
-        return jdbc.sql(sql).params(rootId, choice, person).query(String.class).list();
-    }
-
-    /** Returns the data shown at the run's latest decision, as JSON; empty before the first decision. */
-    public Optional<String> lastShown(String rootId) {
-        String sql = "select shown from decision where root_id = ? order by no desc limit 1";
-        return jdbc.sql(sql).param(rootId).query(String.class).optional();
-    }
+    
 
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
     public void recordFlow(String rootId, String instanceId, String runbook, String flow) {

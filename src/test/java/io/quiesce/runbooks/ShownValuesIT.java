@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.InEngine;
@@ -30,7 +31,7 @@ class ShownValuesIT {
     ProcessEngine engine;
 
     @Autowired
-    Transcript transcript;
+    JdbcClient jdbc;
 
     private final Map<String, Object> variables = new HashMap<>(Map.of(
             "rack", "r9",
@@ -156,7 +157,7 @@ class ShownValuesIT {
                 .startProcessInstanceById(process, variables)
                 .getId();
         engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), answer);
-        return transcript.lastShown(run).orElseThrow().replace('"', '\'');
+        return jdbc.sql("select shown from decision where root_id = ?").param(run).query(String.class).single().replace('"', '\'');
     }
 
     private static Object json(String text) {

@@ -120,7 +120,8 @@ class ReleasedDecisionsTest {
         "Wait until, sampleCommand",
         "Wait until nodes are down, waitUntilDown",
         "Wait until hosts are off, waitUntilHostsAreOff",
-        "Begin flush, beginFlush"
+        "Record what runs, recordRunningVirtualMachines",
+"Begin flush, beginFlush"
     })
     void aSkipBelongsToTheBeanThatHadItsLabel(String label, String bean) {
         row("Task_ResolveFailure", "olga", "skip", "{'failure':{'step':'%s','objects':['n1']}}".formatted(label));

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps;
 
+import java.util.Set;
+import io.quiesce.work.Step;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -21,7 +23,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class GuestsOfPlan {
 
-    private final ApprovedPlan plans;
+    /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
+static final Set<String> STEPS = Set.of(Step.beanOf(RecordRunningVirtualMachines.class), Step.beanOf(AskVirtualMachinesToStop.class), Step.beanOf(SampleVirtualMachines.class), Step.beanOf(DestroyVirtualMachines.class));
+
+private final ApprovedPlan plans;
     private final Decisions decisions;
     private final FanOut fanOut;
 
@@ -40,7 +45,7 @@ final class GuestsOfPlan {
     }
 
     RunningGuests read(ShutdownPlan plan, Assignment assignment) {
-        return RunningGuests.read(plan, decisions.skipped(assignment.rootId())::contains, assignment.runner(), fanOut);
+        return RunningGuests.read(plan, decisions.skipped(assignment.rootId(), STEPS)::contains, assignment.runner(), fanOut);
     }
 
     /** Sends the request to each of these running machines. The nodes are handled in parallel. */

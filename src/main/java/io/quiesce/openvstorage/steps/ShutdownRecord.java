@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * @param known the problems that existed before the shutdown, see {@link io.quiesce.openvstorage.Survey#problemKeys}
  * @param flushed whether flush snapshots still need deleting. Set before the first is made. Cleared once all are
  *     deleted, except those that people left out
- * @param failed the objects of the last failure: volumes as {@code vpool/id}, nodes and vPools by name
- * @param leftOut the objects that a person decided to go on without
+ * @param leftOut the objects that the run goes on without: volumes as {@code vpool/id}, nodes and vPools by name. Stored
+ *     are those that the plan leaves out; {@link ShutdownRecords} adds what people skipped
  * @param stopped the nodes that went down, in the order in which they were seen down
  */
 record ShutdownRecord(
@@ -29,12 +29,12 @@ record ShutdownRecord(
         Map<String, List<String>> services,
         List<String> known,
         boolean flushed,
-        List<String> failed,
+        
         List<String> leftOut,
         List<Stopped> stopped) {
 
     static final ShutdownRecord EMPTY =
-            new ShutdownRecord(List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), List.of());
+            new ShutdownRecord(List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of());
 
     /** A node that went down, and when that was seen. */
     record Stopped(String node, Instant at) {}
@@ -44,7 +44,7 @@ record ShutdownRecord(
         roles = Map.copyOf(roles);
         services = Map.copyOf(services);
         known = List.copyOf(known);
-        failed = List.copyOf(failed);
+        
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
     }
@@ -54,7 +54,7 @@ record ShutdownRecord(
         Map<String, MachineToStop> all = new TreeMap<>();
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         machines.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
-        return new ShutdownRecord(List.copyOf(all.values()), roles, services, known, flushed, failed, leftOut, stopped);
+        return new ShutdownRecord(List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped);
     }
 
     /**
@@ -98,39 +98,32 @@ record ShutdownRecord(
         }
         List<Stopped> order = new ArrayList<>(down);
         order.addAll(stopped);
-        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, failed, leftOut, order);
+        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, leftOut, order);
     }
 
     /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
         later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
-        return new ShutdownRecord(later.machines, roles, services, known, flushed, failed, leftOut, order)
+        return new ShutdownRecord(later.machines, roles, services, known, flushed, leftOut, order)
                 .withMachines(later.notRunningElsewhere(machines));
     }
 
     ShutdownRecord withCluster(
             Map<String, String> newRoles, Map<String, List<String>> newServices, List<String> newKnown) {
-        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, failed, leftOut, stopped);
+        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, leftOut, stopped);
     }
 
     ShutdownRecord withFlushed(boolean now) {
-        return new ShutdownRecord(machines, roles, services, known, now, failed, leftOut, stopped);
+        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped);
     }
 
-    ShutdownRecord withFailed(List<String> objects) {
-        return new ShutdownRecord(machines, roles, services, known, flushed, objects, leftOut, stopped);
-    }
-
-    /** Marks the objects of the last failure as left out. */
-    ShutdownRecord withoutFailed() {
-        return withLeftOut(failed).withFailed(List.of());
-    }
+    
 
     ShutdownRecord withLeftOut(List<String> objects) {
         Set<String> all = new LinkedHashSet<>(leftOut);
         all.addAll(objects);
-        return new ShutdownRecord(machines, roles, services, known, flushed, failed, List.copyOf(all), stopped);
+        return new ShutdownRecord(machines, roles, services, known, flushed, List.copyOf(all), stopped);
     }
 
     ShutdownRecord withStopped(String node, Instant at) {
@@ -139,7 +132,7 @@ record ShutdownRecord(
         }
         List<Stopped> all = new ArrayList<>(stopped);
         all.add(new Stopped(node, at));
-        return new ShutdownRecord(machines, roles, services, known, flushed, failed, leftOut, all);
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all);
     }
 
     /** Whether every node that was up is stopped or left out, apart from backend nodes. */
