@@ -145,7 +145,8 @@ class ArchitectureTest {
                                 "org.springframework.jdbc..",
                                 "org.springframework.dao..",
                                 "org.springframework.beans.factory..",
-                                "org.springframework.stereotype.."),
+                                "org.springframework.stereotype..",
+                                "org.springframework.transaction.."),
                         "who holds a cluster depends on which runs exist and on nothing that a run does"),
                 new Knowledge(
                         "work",
@@ -208,9 +209,12 @@ class ArchitectureTest {
                         "a stack knows itself and no other"),
                 new Knowledge(
                         "runbooks",
-                        List.of("inventory", "lease", "plan", "transcript", "work"),
+                        List.of("command", "inventory", "lease", "plan", "transcript", "work"),
                         List.of(
                                 "org.camunda..",
+                                "org.joda.time..",
+                                "javax.script..",
+                                "javax.xml.stream..",
                                 // the engine's statements, which say into which column a text goes
                                 "org.apache.ibatis..",
                                 JACKSON,
@@ -415,8 +419,8 @@ class ArchitectureTest {
                         .flatMap(constructor -> constructor.getCallsOfSelf().stream())
                         .map(call -> call.getOriginOwner().getSimpleName())
                         .distinct())
-                .as("who gives a command an input without a word, and who only hands one on")
-                .containsExactlyInAnyOrder("Command", "TranscribingRunner");
+                .as("who gives a command an input without a word")
+                .containsExactly("Command");
     }
 
     @Test
@@ -432,7 +436,7 @@ class ArchitectureTest {
                 if (SENTENCE.matcher(Files.readString(source)).find()) {
                     assertThat(source.getFileName().toString())
                             .as("who reads sentences that earlier releases wrote")
-                            .isIn("Retried.java", "ReleasedDecisions.java");
+                            .isEqualTo("ReleasedDecisions.java");
                 }
             }
         }

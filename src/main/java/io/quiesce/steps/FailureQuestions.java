@@ -5,7 +5,6 @@ import static io.quiesce.transcript.Decision.RETRY;
 import io.quiesce.json.Json;
 import io.quiesce.runbooks.TaskQuestion;
 import io.quiesce.runbooks.TaskQuestions;
-import io.quiesce.transcript.Decision;
 import io.quiesce.transcript.DecisionScope;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Failure;
@@ -23,7 +22,7 @@ import org.springframework.stereotype.Component;
 final class FailureQuestions {
 
     /** The user name and the group under which Quiesce answers. */
-private static final String ITSELF = "Quiesce";
+    private static final String ITSELF = "Quiesce";
 
     private static final String OPERATOR = "operator";
 

@@ -21,8 +21,6 @@ public record Decision(
         boolean forceful,
         Optional<Confirmation> confirmation) {
 
-    
-
     public static final String RETRY = "retry";
     public static final String SKIP = "skip";
     public static final String PROCEED = "proceed";
@@ -39,8 +37,6 @@ public record Decision(
     public boolean isConfirmed(String wanted) {
         return choice.equals(wanted) && confirmation.isPresent();
     }
-
-    
 
     public Optional<String> confirmedBy() {
         return confirmation.map(Confirmation::person);

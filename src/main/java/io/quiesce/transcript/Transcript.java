@@ -317,8 +317,6 @@ public final class Transcript {
         return jdbc.sql(sql).param(rootId).query(RecordedDecision.class).list();
     }
 
-    
-
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
     public void recordFlow(String rootId, String instanceId, String runbook, String flow) {
         String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";

@@ -1,11 +1,9 @@
 package io.quiesce.runbooks;
 
-import org.springframework.jdbc.core.simple.JdbcClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
-import io.quiesce.transcript.Transcript;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @InEngine
 class ShownValuesIT {
@@ -157,7 +156,11 @@ class ShownValuesIT {
                 .startProcessInstanceById(process, variables)
                 .getId();
         engine.getTaskService().complete(runs.awaitTask(run, "Task_Decide").getId(), answer);
-        return jdbc.sql("select shown from decision where root_id = ?").param(run).query(String.class).single().replace('"', '\'');
+        return jdbc.sql("select shown from decision where root_id = ?")
+                .param(run)
+                .query(String.class)
+                .single()
+                .replace('"', '\'');
     }
 
     private static Object json(String text) {

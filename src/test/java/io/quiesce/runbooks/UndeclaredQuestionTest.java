@@ -48,11 +48,13 @@ class UndeclaredQuestionTest {
     void noShippedTaskNeedsAGuess() throws IOException {
         StringBuilder diagrams = new StringBuilder();
         try (Stream<Path> files = Files.list(Path.of("processes"))) {
-            for (Path file : files.filter(any -> any.toString().endsWith(".bpmn")).toList()) {
+            for (Path file :
+                    files.filter(any -> any.toString().endsWith(".bpmn")).toList()) {
                 diagrams.append(Files.readString(file));
             }
         }
-        List<String> tasks = USER_TASK.matcher(diagrams).results().map(MatchResult::group).toList();
+        List<String> tasks =
+                USER_TASK.matcher(diagrams).results().map(MatchResult::group).toList();
 
         assertThat(tasks).isNotEmpty().allMatch(task -> task.contains("name=\"" + Question.PROPERTY + "\""));
     }

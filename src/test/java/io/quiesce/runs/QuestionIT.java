@@ -177,7 +177,8 @@ class QuestionIT extends WithPages {
 
         assertThat(notes(run))
                 .contains("The question 'Confirm force' closed by itself: the run goes on without an answer.");
-        assertThat(jdbc().sql("select count(*) from decision where root_id = ? and force_request is not null" + " and (confirm_task_id is null or confirmed_by is not null)")
+        assertThat(jdbc().sql("select count(*) from decision where root_id = ? and force_request is not null"
+                                + " and (confirm_task_id is null or confirmed_by is not null)")
                         .param(run)
                         .query(Long.class)
                         .single())

@@ -45,25 +45,35 @@ class ConsentIT {
 
     private static final String SCRIPT = "consent";
 
-    @Autowired Runs runs;
+    @Autowired
+    Runs runs;
 
-    @Autowired ToldSteps told;
+    @Autowired
+    ToldSteps told;
 
-    @Autowired Drains drains;
+    @Autowired
+    Drains drains;
 
-    @Autowired Decisions decisions;
+    @Autowired
+    Decisions decisions;
 
-    @Autowired Transcript transcript;
+    @Autowired
+    Transcript transcript;
 
-    @Autowired RuntimeService runtime;
+    @Autowired
+    RuntimeService runtime;
 
-    @Autowired TaskService tasks;
+    @Autowired
+    TaskService tasks;
 
-    @Autowired FormService forms;
+    @Autowired
+    FormService forms;
 
-    @Autowired IdentityService identity;
+    @Autowired
+    IdentityService identity;
 
-    @Autowired JdbcClient jdbc;
+    @Autowired
+    JdbcClient jdbc;
 
     private String run = "";
 
@@ -173,11 +183,15 @@ class ConsentIT {
     @ParameterizedTest
     @ValueSource(strings = {"custom", ""})
     void anOwnQuestionWithTheChoicesOfABuiltInOneIsRecordedAsItself(String type) {
-        run = runs.start(ask(start(), "Task_Own", type, "retry,accept", "").endEvent().done(), SCRIPT);
+        run = runs.start(
+                ask(start(), "Task_Own", type, "retry,accept", "").endEvent().done(), SCRIPT);
 
         answer("olga", "Task_Own", "accept");
 
-        assertThat(jdbc.sql("select task from decision where root_id = ?").param(run).query(String.class).single())
+        assertThat(jdbc.sql("select task from decision where root_id = ?")
+                        .param(run)
+                        .query(String.class)
+                        .single())
                 .isEqualTo("Task_Own");
     }
 
@@ -185,7 +199,11 @@ class ConsentIT {
     @Test
     void aConfirmationThatCallsItselfCustomStillNeedsASecondPerson() {
         var first = ask(start(), "Task_Wait", "long-wait", "wait,destroy", "destroy");
-        run = runs.start(ask(first, "Task_Second", "custom", "confirm,refuse,later", "").endEvent().done(), SCRIPT);
+        run = runs.start(
+                ask(first, "Task_Second", "custom", "confirm,refuse,later", "")
+                        .endEvent()
+                        .done(),
+                SCRIPT);
         answer("olga", "Task_Wait", "destroy");
 
         assertThatThrownBy(() -> answer("olga", "Task_Second", "confirm")).hasMessageContaining("another person");
@@ -198,15 +216,21 @@ class ConsentIT {
 
     private void sampleAgain(List<DrainRow> rows) {
         transcript.recordList(
-                runs.workId(run), "guests", rows.stream().map(row -> ListedObject.of(row.key(), row)).toList());
+                runs.workId(run),
+                "guests",
+                rows.stream().map(row -> ListedObject.of(row.key(), row)).toList());
     }
 
     private static List<DrainRow> guests(int count) {
-        return IntStream.range(0, count).mapToObj(n -> new DrainRow("vm" + n, "n1", "running")).toList();
+        return IntStream.range(0, count)
+                .mapToObj(n -> new DrainRow("vm" + n, "n1", "running"))
+                .toList();
     }
 
     private static StartEventBuilder start() {
-        return Bpmn.createExecutableProcess("consent").camundaHistoryTimeToLive(1).startEvent();
+        return Bpmn.createExecutableProcess("consent")
+                .camundaHistoryTimeToLive(1)
+                .startEvent();
     }
 
     private static ServiceTaskBuilder step(AbstractFlowNodeBuilder<?, ?> before) {
@@ -219,30 +243,39 @@ class ConsentIT {
     }
 
     private BpmnModelInstance failureBehind(AbstractFlowNodeBuilder<?, ?> before) {
-        Failure failure = Failure.of("Any label", "It broke.").onNodes(List.of("n1", "n2")).withUnclear(List.of("n2"));
+        Failure failure = Failure.of("Any label", "It broke.")
+                .onNodes(List.of("n1", "n2"))
+                .withUnclear(List.of("n2"));
         told.tell(SCRIPT, assignment -> Outcome.failed(failure));
         var failed = step(before).boundaryEvent().error(Failure.CODE);
-        return ask(failed, "Task_Failed", "resolve-failure", "retry,skip", "").endEvent().done();
+        return ask(failed, "Task_Failed", "resolve-failure", "retry,skip", "")
+                .endEvent()
+                .done();
     }
 
     /** @param type empty for a task that declares no question */
     private static UserTaskBuilder ask(
             AbstractFlowNodeBuilder<?, ?> before, String id, String type, String choices, String forceful) {
-        UserTaskBuilder task = before.userTask(id).name(id).camundaInputParameter("decision", "").camundaInputParameter("comment", "");
+        UserTaskBuilder task = before.userTask(id)
+                .name(id)
+                .camundaInputParameter("decision", "")
+                .camundaInputParameter("comment", "");
         CamundaProperties properties = task.getElement().getModelInstance().newInstance(CamundaProperties.class);
-        Map.of(Question.PROPERTY, type, "choices", choices, "forceful", forceful).forEach((name, value) -> {
-            if (!value.isEmpty()) {
-                CamundaProperty property = properties.getModelInstance().newInstance(CamundaProperty.class);
-                property.setCamundaName(name);
-                property.setCamundaValue(value);
-                properties.getCamundaProperties().add(property);
-            }
-        });
+        Map.of(Question.PROPERTY, type, "choices", choices, "forceful", forceful)
+                .forEach((name, value) -> {
+                    if (!value.isEmpty()) {
+                        CamundaProperty property = properties.getModelInstance().newInstance(CamundaProperty.class);
+                        property.setCamundaName(name);
+                        property.setCamundaValue(value);
+                        properties.getCamundaProperties().add(property);
+                    }
+                });
         return task.addExtensionElement(properties);
     }
 
     private JsonNode shown(String task, String variable) {
-        JsonValue value = forms.getTaskFormVariables(runs.awaitTask(run, task).getId()).getValueTyped(variable);
+        JsonValue value =
+                forms.getTaskFormVariables(runs.awaitTask(run, task).getId()).getValueTyped(variable);
         return Json.readTree(variable, value.getValue().toString());
     }
 

@@ -22,12 +22,14 @@ class QuestionTest {
                     Task_ResolveFailure | custom | yes no | is reserved for resolve-failure
                     """)
     void refusesADeclarationThatIsUnknownOrContradictsItsTask(String task, String type, String choices, String why) {
-        assertThat(Question.refusal(task, type, List.of(choices.split(" "))).orElseThrow()).contains(type, why);
+        assertThat(Question.refusal(task, type, List.of(choices.split(" "))).orElseThrow())
+                .contains(type, why);
     }
 
     @ParameterizedTest
     @CsvSource({"custom, retry accept", "resolve-failure, retry wait", "approve-plan, approve reject later"})
     void acceptsAnyOtherChoices(String type, String choices) {
-        assertThat(Question.refusal("Task_Ask", type, List.of(choices.split(" ")))).isEmpty();
+        assertThat(Question.refusal("Task_Ask", type, List.of(choices.split(" "))))
+                .isEmpty();
     }
 }

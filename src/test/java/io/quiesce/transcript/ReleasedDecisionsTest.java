@@ -121,7 +121,7 @@ class ReleasedDecisionsTest {
         "Wait until nodes are down, waitUntilDown",
         "Wait until hosts are off, waitUntilHostsAreOff",
         "Record what runs, recordRunningVirtualMachines",
-"Begin flush, beginFlush"
+        "Begin flush, beginFlush"
     })
     void aSkipBelongsToTheBeanThatHadItsLabel(String label, String bean) {
         row("Task_ResolveFailure", "olga", "skip", "{'failure':{'step':'%s','objects':['n1']}}".formatted(label));

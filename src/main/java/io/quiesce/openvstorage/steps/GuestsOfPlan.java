@@ -1,7 +1,5 @@
 package io.quiesce.openvstorage.steps;
 
-import java.util.Set;
-import io.quiesce.work.Step;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -13,9 +11,11 @@ import io.quiesce.steps.Failures;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
+import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -24,9 +24,13 @@ import org.springframework.stereotype.Component;
 final class GuestsOfPlan {
 
     /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
-static final Set<String> STEPS = Set.of(Step.beanOf(RecordRunningVirtualMachines.class), Step.beanOf(AskVirtualMachinesToStop.class), Step.beanOf(SampleVirtualMachines.class), Step.beanOf(DestroyVirtualMachines.class));
+    static final Set<String> STEPS = Set.of(
+            Step.beanOf(RecordRunningVirtualMachines.class),
+            Step.beanOf(AskVirtualMachinesToStop.class),
+            Step.beanOf(SampleVirtualMachines.class),
+            Step.beanOf(DestroyVirtualMachines.class));
 
-private final ApprovedPlan plans;
+    private final ApprovedPlan plans;
     private final Decisions decisions;
     private final FanOut fanOut;
 
@@ -45,7 +49,8 @@ private final ApprovedPlan plans;
     }
 
     RunningGuests read(ShutdownPlan plan, Assignment assignment) {
-        return RunningGuests.read(plan, decisions.skipped(assignment.rootId(), STEPS)::contains, assignment.runner(), fanOut);
+        return RunningGuests.read(
+                plan, decisions.skipped(assignment.rootId(), STEPS)::contains, assignment.runner(), fanOut);
     }
 
     /** Sends the request to each of these running machines. The nodes are handled in parallel. */

@@ -20,9 +20,9 @@ import org.springframework.stereotype.Component;
 final class PowerOffGate {
 
     /** The shared steps that can power nodes off. A node that is skipped there stays on. */
-private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
+    private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
 
-private final AnyPlan plans;
+    private final AnyPlan plans;
     private final Inventory inventory;
     private final ShutdownRecords records;
     private final Decisions decisions;
@@ -44,7 +44,7 @@ private final AnyPlan plans;
         ShutdownRecord record = records.of(assignment.rootId());
         Set<String> leftOut = new TreeSet<>(record.leftOut());
         leftOut.addAll(decisions.skipped(assignment.rootId(), GuestsOfPlan.STEPS));
-leftOut.addAll(decisions.skipped(assignment.rootId(), SHUTTING_DOWN));
+        leftOut.addAll(decisions.skipped(assignment.rootId(), SHUTTING_DOWN));
         leftOut.addAll(plan.leftOut());
         PowerOffDebts debts = new PowerOffDebts(plan, record, leftOut);
         BeforePowerOff seen = look.before(going, debts, assignment);

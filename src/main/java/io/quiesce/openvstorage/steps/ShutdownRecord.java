@@ -29,7 +29,6 @@ record ShutdownRecord(
         Map<String, List<String>> services,
         List<String> known,
         boolean flushed,
-        
         List<String> leftOut,
         List<Stopped> stopped) {
 
@@ -44,7 +43,7 @@ record ShutdownRecord(
         roles = Map.copyOf(roles);
         services = Map.copyOf(services);
         known = List.copyOf(known);
-        
+
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
     }
@@ -117,8 +116,6 @@ record ShutdownRecord(
     ShutdownRecord withFlushed(boolean now) {
         return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped);
     }
-
-    
 
     ShutdownRecord withLeftOut(List<String> objects) {
         Set<String> all = new LinkedHashSet<>(leftOut);
