@@ -1,5 +1,8 @@
 package io.quiesce.runbooks;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -37,7 +40,7 @@ public final class DeletedHistory {
     public List<DeletedInstance> of(String runId) {
         return jdbc.sql("select * from deleted_history where root_id = ? order by deleted_at, process_key")
                 .param(runId)
-                .query(DeletedInstance.class)
+                .query(DeletedHistory::read)
                 .list();
     }
 
@@ -48,7 +51,18 @@ public final class DeletedHistory {
                         select * from deleted_history where instance_id = root_id
                         order by deleted_at desc fetch first %d rows only"""
                                 .formatted(max))
-                .query(DeletedInstance.class)
+                .query(DeletedHistory::read)
                 .list();
+    }
+
+    private static DeletedInstance read(ResultSet row, int index) throws SQLException {
+        return new DeletedInstance(
+                row.getString("instance_id"),
+                row.getString("root_id"),
+                row.getString("process_key"),
+                row.getString("business_key"),
+                row.getString("started_by"),
+                row.getString("deleted_by"),
+                row.getObject("deleted_at", OffsetDateTime.class).toInstant());
     }
 }
