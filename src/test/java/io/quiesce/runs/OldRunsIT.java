@@ -148,10 +148,12 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                                 + " where lower(table_schema) = 'public' and lower(column_name) = 'root_id'")
                         .query(String.class)
                         .list())
-                .as("a lease holds its run; what is known of machines belongs to their nodes")
-                .containsExactlyInAnyOrderElementsOf(
-                        java.util.stream.Stream.concat(OldRuns.EVIDENCE.stream(), List.of("lease", "machine").stream())
-                                .toList());
+                .as(
+                        "a lease holds its run, and takes its locks and boot ids with it; what is known of machines belongs to their nodes")
+                .containsExactlyInAnyOrderElementsOf(java.util.stream.Stream.concat(
+                                OldRuns.EVIDENCE.stream(),
+                                List.of("lease", "machine_lock", "node_boot", "machine").stream())
+                        .toList());
     }
 
     @Test

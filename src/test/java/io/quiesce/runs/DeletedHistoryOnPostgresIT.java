@@ -1,0 +1,6 @@
+package io.quiesce.runs;
+
+import io.quiesce.OnPostgres;
+
+@OnPostgres
+final class DeletedHistoryOnPostgresIT extends DeletedHistoryIT {}
