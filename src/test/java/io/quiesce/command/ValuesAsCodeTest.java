@@ -126,6 +126,7 @@ class ValuesAsCodeTest {
                 ssh {{each}} ping {{node}}
                 echo {{v}} | python3 -c 'import sys; print(sys.stdin.read(), sys.argv[1])' {{v}}
                 python3 /opt/check.py -c {{v}}
+                dpkg-query -W -f='$''{Version}' {{v}}
                 awk -v name={{v}} '$1 == name' {{v}}
                 echo {{v}} | xargs -n 1 rbd info
                 echo {{v}} | sh -c 'read -r v; echo "$v"'

@@ -155,10 +155,7 @@ class RunCommandIT {
         String run = start(Map.of("nodes", "extra", "command", "look --gently", "onFailure", "note"), Map.of());
 
         runs.awaitTask(run, "Task_After");
-        assertThat(jdbc.sql("select text from note where root_id = ?")
-                        .param(run)
-                        .query(String.class)
-                        .list())
+        assertThat(notes(run))
                 .contains(
                         "n2: 'look --gently' did not end as expected, and the run goes on: exit code 4: it is broken");
     }
@@ -299,6 +296,89 @@ class RunCommandIT {
                         .list())
                 .hasSize(2)
                 .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aWaitForEveryNodeCountsWhatIsLeftOnAllOfThem() {
+        nodes.when("busy --every").prints("0\n").when("n2", "busy --every").prints("7\n");
+
+        String run = waitFor("busy --every", Map.of("ask", "every"));
+
+        runs.awaitTask(run, "Task_After");
+        assertThat(runtime.getVariable(run, "drained")).isEqualTo(false);
+        assertThat(runtime.getVariable(run, "drain")).asString().contains("7 things", "n2");
+    }
+
+    @Test
+    void aWaitForEveryNodeDoesNotEndWhileOneIsSilent() {
+        nodes.when("busy --silent").prints("0\n").when("n3", "busy --silent").isNotStarted(Reason.UNREACHABLE);
+
+        runs.awaitTask(waitFor("busy --silent", Map.of("ask", "every")), "Task_ResolveFailure");
+    }
+
+    @Test
+    void aZeroWithErrorOutputIsTrustedOnlyIfThatIsDeclaredHarmless() {
+        nodes.when("busy --pipe").exits(0, "0\n", "cat: missing: No such file\n");
+
+        String suspect = waitFor("busy --pipe", Map.of("ask", "first", "errorOutput", "suspect"));
+        runs.awaitTask(suspect, "Task_ResolveFailure");
+        String harmless = waitFor("busy --pipe", Map.of("ask", "first", "errorOutput", "harmless"));
+        runs.awaitTask(harmless, "Task_After");
+
+        assertThat(runtime.getVariable(harmless, "drained")).isEqualTo(true);
+        assertThat(notes(harmless)).isEmpty();
+    }
+
+    @Test
+    void aReleasedWaitAsksTheFirstNodeAndGoesOnWithNotes() {
+        nodes.when("busy --old").prints("7\n").when("n1", "busy --old").exits(0, "0\n", "cat: missing\n");
+
+        String run = waitFor("busy --old", Map.of());
+
+        runs.awaitTask(run, "Task_After");
+        assertThat(runtime.getVariable(run, "drained")).isEqualTo(true);
+        assertThat(notes(run))
+                .anyMatch(note -> note.contains("printed the error 'cat: missing'"))
+                .anyMatch(note -> note.contains("the only one of 3 nodes"));
+    }
+
+    @Test
+    void aWaitDoesNotRunTheReasonAsCode() {
+        runs.awaitTask(waitFor("eval {{reason}}", Map.of()), "Task_ResolveFailure");
+
+        assertThat(nodes.lines()).noneMatch(line -> line.startsWith("eval"));
+    }
+
+    /** Takes one sample of the number that the command prints on all nodes. */
+    private String waitFor(String command, Map<String, String> more) {
+        runs.deploy(Bpmn.createExecutableProcess("sampleOnce")
+                .startEvent()
+                .serviceTask("Task_SampleCommand")
+                .camundaAsyncBefore()
+                .camundaDelegateExpression("${sampleCommand}")
+                .endEvent()
+                .done());
+        BpmnModelInstance diagram = hold("callSample")
+                .callActivity("Call_Wait")
+                .calledElement("sampleOnce")
+                .camundaOut("drained", "drained")
+                .camundaOut("drain", "drain")
+                .userTask("Task_After")
+                .moveToActivity("Call_Wait")
+                .boundaryEvent("Failed")
+                .error(Failure.CODE)
+                .userTask("Task_ResolveFailure")
+                .done();
+        Map.of("nodes", "all", "command", command, "left", "text").forEach((name, text) -> hand(diagram, name, text));
+        more.forEach((name, text) -> hand(diagram, name, text));
+        return started(diagram, Map.of());
+    }
+
+    private List<String> notes(String run) {
+        return jdbc.sql("select text from note where root_id = ?")
+                .param(run)
+                .query(String.class)
+                .list();
     }
 
     private static void hand(BpmnModelInstance diagram, String target, String text) {
