@@ -5,6 +5,9 @@ import io.quiesce.transcript.RecordedAbort;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.Transcript.PointOfNoReturn;
 import io.quiesce.work.TransientErrors;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.BadUserRequestException;
 import org.camunda.bpm.engine.HistoryService;
@@ -14,6 +17,8 @@ import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.camunda.bpm.engine.runtime.ActivityInstance;
+import org.camunda.bpm.engine.runtime.EventSubscription;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,12 +143,43 @@ final class RunAbort {
 
     private void abortAndRecord(String rootId, String person, String reason) {
         if (whereabouts.waitsFor(MESSAGE, rootId)) {
-            runtime.createMessageCorrelation(MESSAGE).processInstanceId(rootId).correlate();
+            sendAbort(rootId);
         } else {
             undrawn.abort(rootId, new RecordedAbort(person, reason));
         }
         transcript.recordDecision(rootId, "", WHERE, person, "abort", reason, "{}");
         transcript.note(rootId, person, "The run was aborted by %s: %s".formatted(person, reason));
+    }
+
+    /**
+     * A run may wait at several handlers: on parallel branches, or nested in a diagram that is older than the rule against
+     * that. The outermost gets the message first, and usually ends the others.
+     */
+    private void sendAbort(String rootId) {
+        if (waitingExecutions(rootId).size() < 2) {
+            runtime.createMessageCorrelation(MESSAGE).processInstanceId(rootId).correlate();
+            return;
+        }
+        Deque<ActivityInstance> scopes = new ArrayDeque<>(List.of(runtime.getActivityInstance(rootId)));
+        while (!scopes.isEmpty()) {
+            ActivityInstance scope = scopes.remove();
+            waitingExecutions(rootId).stream()
+                    .filter(List.of(scope.getExecutionIds())::contains)
+                    .forEach(execution -> runtime.messageEventReceived(MESSAGE, execution));
+            scopes.addAll(List.of(scope.getChildActivityInstances()));
+        }
+    }
+
+    private List<String> waitingExecutions(String rootId) {
+        return runtime
+                .createEventSubscriptionQuery()
+                .processInstanceId(rootId)
+                .eventType("message")
+                .eventName(MESSAGE)
+                .list()
+                .stream()
+                .map(EventSubscription::getExecutionId)
+                .toList();
     }
 
     /** Returns why an active run cannot be aborted at present; empty if it can. */
