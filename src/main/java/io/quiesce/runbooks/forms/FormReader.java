@@ -171,16 +171,22 @@ public final class FormReader {
         /** Reads a field's options from the form itself, from a variable, or from an expression. */
         private List<FormOption> options(JsonNode field) {
             List<FormOption> options = new ArrayList<>();
-            field.path("values")
-                    .forEach(value -> options.add(new FormOption(
-                            value.path("value").asText(), value.path("label").asText())));
+            for (JsonNode value : field.path("values")) {
+                if (!value.isNull()) {
+                    options.add(new FormOption(
+                            value.path("value").asText(), value.path("label").asText()));
+                }
+            }
             String source = field.has("valuesKey")
                     ? field.path("valuesKey").asText()
                     : field.path("valuesExpression").asText().replaceFirst("^=", "");
             if (!source.isEmpty() && feel.value(source) instanceof Iterable<?> items) {
                 for (Object item : items) {
-                    Map<?, ?> option = item instanceof Map<?, ?> map ? map : Map.of("value", item, "label", item);
-                    options.add(new FormOption(Feel.asText(option.get("value")), Feel.asText(option.get("label"))));
+                    if (item instanceof Map<?, ?> option) {
+                        options.add(new FormOption(Feel.asText(option.get("value")), Feel.asText(option.get("label"))));
+                    } else if (item != null) {
+                        options.add(new FormOption(Feel.asText(item), Feel.asText(item)));
+                    }
                 }
             }
             return options;
