@@ -2,8 +2,11 @@ package io.quiesce.runbooks;
 
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.rules.Breach;
 import io.quiesce.runbooks.rules.DeploymentRules;
+import io.quiesce.runbooks.rules.LimitRules;
 import io.quiesce.runbooks.rules.Rule;
 import io.quiesce.runbooks.rules.Submission;
 import java.nio.file.Path;
@@ -15,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
 import org.springframework.stereotype.Component;
 
 /**
@@ -28,6 +32,9 @@ import org.springframework.stereotype.Component;
 final class DeploymentCheck implements Deployer {
 
     private static final Set<Rule> INCOMPLETE = Set.of(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
+
+    /** After these breaches nothing reads the files again, so that the refusal comes quickly. */
+    private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
 
     private final DeploymentRules rules;
     private final ShippedFiles shipped;
@@ -44,15 +51,46 @@ final class DeploymentCheck implements Deployer {
         if (!deployment.isNew()) {
             return;
         }
-        Map<String, FileText> files = new TreeMap<>();
-        deployment.getResources().forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
+        dropEmptyTenant(deployment);
+        Map<String, FileText> files = withinLimits(deployment);
         List<Breach> breaches =
                 new ArrayList<>(rules.breaches(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+        if (breaches.stream().map(Breach::rule).anyMatch(BEYOND_LIMITS::contains)) {
+            throw new DeploymentRefused(
+                    breaches.stream()
+                            .filter(breach -> BEYOND_LIMITS.contains(breach.rule()))
+                            .toList(),
+                    List.of());
+        }
         breaches.addAll(EngineFaults.in(deployment, files, breaches));
         if (!breaches.isEmpty()) {
             boolean incomplete = breaches.stream().map(Breach::rule).anyMatch(INCOMPLETE::contains);
             throw new DeploymentRefused(breaches, incomplete ? neededBeside(files) : List.of());
         }
+    }
+
+    /** A client may send the field for the tenant although it is empty. The engine would take that for a tenant. */
+    private static void dropEmptyTenant(DeploymentEntity deployment) {
+        if (deployment.getTenantId() != null && deployment.getTenantId().isBlank()) {
+            deployment.setTenantId(null);
+            deployment.getResources().values().forEach(resource -> resource.setTenantId(null));
+        }
+    }
+
+    /** Decodes the files, unless they exceed a limit. */
+    private static Map<String, FileText> withinLimits(DeploymentEntity deployment) {
+        Map<String, ResourceEntity> resources = new TreeMap<>(deployment.getResources());
+        Map<String, FileText> files = new TreeMap<>();
+        SizeCheck size = SizeCheck.ofDeployment();
+        try {
+            resources.forEach(
+                    (name, resource) -> size.addSize(name, FileKind.byName(name), resource.getBytes().length));
+            resources.forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
+            files.forEach((name, file) -> size.addContent(name, file.text()));
+        } catch (LimitExceeded excess) {
+            throw new DeploymentRefused(List.of(LimitRules.breach(excess)), List.of());
+        }
+        return files;
     }
 
     /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */

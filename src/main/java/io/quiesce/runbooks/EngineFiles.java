@@ -5,8 +5,6 @@ import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
@@ -21,9 +19,6 @@ import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
  */
 final class EngineFiles implements Deployer {
 
-    /** Extensions of decision tables and cases, which the engine also parses in any deployment. */
-    private static final List<String> OTHER_XML = List.of("dmn", "dmn11.xml", "cmmn", "cmmn10.xml", "cmmn11.xml");
-
     @Override
     public void deploy(DeploymentEntity deployment) {
         Set<String> names = new HashSet<>(deployment.getResources().keySet());
@@ -35,7 +30,7 @@ final class EngineFiles implements Deployer {
             }
             if (kind == FileKind.FORM) {
                 write(resource, content.text());
-            } else if (kind == FileKind.DIAGRAM || isOtherXml(resource.getName())) {
+            } else if (kind == FileKind.DIAGRAM) {
                 write(resource, DiagramText.forParser(content.text()));
             }
             if (deployment.isNew()) {
@@ -43,10 +38,6 @@ final class EngineFiles implements Deployer {
                 names.add(resource.getName());
             }
         });
-    }
-
-    private static boolean isOtherXml(String name) {
-        return OTHER_XML.stream().anyMatch(name.toLowerCase(Locale.ROOT)::endsWith);
     }
 
     private static void write(ResourceEntity resource, String text) {

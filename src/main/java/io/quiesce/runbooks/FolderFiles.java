@@ -5,6 +5,8 @@ import io.quiesce.runbooks.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.FolderFileContent.Unusable;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.SizeCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,9 +32,6 @@ import java.util.stream.Collectors;
 record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
 
     private static final List<String> PLACES = List.of("", "processes", "forms");
-
-    /** Ten times the largest diagram that anybody could read. */
-    private static final int MOST_BYTES = 5 * 1024 * 1024;
 
     /** The number of bytes within which the first element of a diagram must begin. */
     private static final int BEGINNING = 8192;
@@ -69,11 +68,12 @@ record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
      */
     static FolderFiles in(Path folder) throws IOException {
         Map<String, FolderFileContent> contents = new TreeMap<>();
+        SizeCheck total = SizeCheck.ofFolder();
         for (String name : PLACES) {
             Path place = folder.resolve(name);
             if (name.isEmpty() || Files.isDirectory(place)) {
                 String prefix = name.isEmpty() ? "" : name + "/";
-                directlyIn(place).contents().forEach((file, content) -> contents.put(prefix + file, content));
+                directlyIn(place, total).contents().forEach((file, content) -> contents.put(prefix + file, content));
             }
         }
         return new FolderFiles(folder, contents);
@@ -85,16 +85,28 @@ record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
      * @throws IOException if the folder itself cannot be read
      */
     static FolderFiles directlyIn(Path folder) throws IOException {
+        return directlyIn(folder, SizeCheck.ofFolder());
+    }
+
+    private static FolderFiles directlyIn(Path folder, SizeCheck total) throws IOException {
         Map<String, FolderFileContent> contents = new TreeMap<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
             for (Path file : entries) {
                 String name = FileNames.of(file);
                 if (!FileNames.isHiddenOrCopy(name) && !Files.isDirectory(file)) {
-                    read(file, name).ifPresent(content -> contents.put(name, content));
+                    read(file, name).ifPresent(content -> {
+                        if (content instanceof DecodedText text) {
+                            total.addSize(name, FileKind.OTHER, text.text().length());
+                            total.addContent(name, text.text());
+                        }
+                        contents.put(name, content);
+                    });
                 }
             }
         } catch (DirectoryIteratorException broken) {
             throw broken.getCause();
+        } catch (LimitExceeded excess) {
+            throw new IOException("%s: %s".formatted(excess.file(), excess.getMessage()), excess);
         }
         return new FolderFiles(folder, contents);
     }
@@ -110,10 +122,15 @@ record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
             if (!isNamedSo && FileKind.of(name, beginning(file)) == FileKind.OTHER) {
                 return Optional.empty();
             }
-            return Files.size(file) > MOST_BYTES
-                    ? unusable("It has %d bytes, expected at most %d. Take out what is no part of the drawing."
-                            .formatted(Files.size(file), MOST_BYTES))
-                    : Optional.of(content(Files.readAllBytes(file)));
+            SizeCheck size = SizeCheck.ofDeployment();
+            size.addSize(name, isNamedSo ? FileKind.byName(name) : FileKind.DIAGRAM, Files.size(file));
+            FolderFileContent content = content(Files.readAllBytes(file));
+            if (content instanceof DecodedText text) {
+                size.addContent(name, text.text());
+            }
+            return Optional.of(content);
+        } catch (LimitExceeded excess) {
+            return unusable(excess.getMessage() + " " + LimitExceeded.REMEDY);
         } catch (IOException unreadable) {
             return isNamedSo && Files.exists(file, LinkOption.NOFOLLOW_LINKS)
                     ? unusable(

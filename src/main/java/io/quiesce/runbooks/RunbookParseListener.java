@@ -5,14 +5,18 @@ import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Step;
 import io.quiesce.work.Work;
 import jakarta.ws.rs.core.Response.Status;
+import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.ExecutionListener;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.delegate.TaskListener;
 import org.camunda.bpm.engine.impl.bpmn.behavior.EventBasedGatewayActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.behavior.ServiceTaskDelegateExpressionActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParse;
+import org.camunda.bpm.engine.impl.el.FixedValue;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -85,12 +89,22 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     public void parseServiceTask(Element element, ScopeImpl scope, ActivityImpl activity) {
         StepReference.bean(element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "delegateExpression"))
                 // an old deployment that names a removed step must still parse; its run stops at that step
-                .filter(bean -> beans.containsBean(bean) && beans.isTypeMatch(bean, Step.class))
-                .ifPresent(bean -> {
-                    activity.setActivityBehavior(work.getObject().behavior(bean));
-                    activity.addBuiltInListener(ExecutionListener.EVENTNAME_END, (ExecutionListener)
-                            execution -> work.getObject().cancelAt(execution.getActivityInstanceId()));
-                });
+                .filter(beans::containsBean)
+                .ifPresent(bean -> bindStep(activity, bean));
+    }
+
+    /** Expressions know no bean, so this is the only way from a diagram to a step. */
+    private void bindStep(ActivityImpl activity, String bean) {
+        if (beans.isTypeMatch(bean, Step.class)) {
+            activity.setActivityBehavior(work.getObject().behavior(bean));
+            activity.addBuiltInListener(ExecutionListener.EVENTNAME_END, (ExecutionListener)
+                    execution -> work.getObject().cancelAt(execution.getActivityInstanceId()));
+        } else if (beans.isTypeMatch(bean, JavaDelegate.class)) {
+            JavaDelegate step =
+                    execution -> beans.getBean(bean, JavaDelegate.class).execute(execution);
+            activity.setActivityBehavior(
+                    new ServiceTaskDelegateExpressionActivityBehavior(new FixedValue(step), List.of()));
+        }
     }
 
     @Override

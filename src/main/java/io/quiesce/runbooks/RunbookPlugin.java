@@ -47,7 +47,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
                 joined(engine.getCustomPreDeployers(), List.of(check, new EngineFiles(), startForms)));
         engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject));
         engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject));
-        engine.setRepositoryService(new ToldDeletions());
+
         // the first interceptor sees the refusals of all others
         engine.setCustomPreCommandInterceptorsTxRequired(joined(
                 List.of(new RefusalInterceptor(engine, attempts::getObject)),

@@ -562,9 +562,14 @@ class BrokenRunbooksTest {
     void areThirtyAndMoreAndBreakEachRule() {
         assertThat(mutations()).hasSizeGreaterThanOrEqualTo(30);
         // the files show neither the tenant of a deployment nor the engine's verdict;
-        // no single edit makes too many paths, so SmallDiagramsTest draws them
-        Set<Rule> ofFiles =
-                EnumSet.complementOf(EnumSet.of(Rule.TENANT_GIVEN, Rule.REFUSED_BY_ENGINE, Rule.TOO_MANY_PATHS));
+        // no single edit exceeds a limit; other tests draw whole diagrams for the remaining rules
+        Set<Rule> ofFiles = EnumSet.complementOf(EnumSet.of(
+                Rule.TENANT_GIVEN,
+                Rule.REFUSED_BY_ENGINE,
+                Rule.TOO_MANY_PATHS,
+                Rule.LIMIT_EXCEEDED,
+                Rule.SECOND_ABORT_HANDLER,
+                Rule.QUESTION_MISFIT));
         assertThat(mutations().map(Mutation::rule).collect(Collectors.toSet())).isEqualTo(ofFiles);
     }
 

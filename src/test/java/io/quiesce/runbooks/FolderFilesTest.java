@@ -61,7 +61,7 @@ class FolderFilesTest {
 
         assertThat(FolderFiles.in(folder).contents().get("x.bpmn"))
                 .isInstanceOfSatisfying(FolderFileContent.Unusable.class, large -> assertThat(large.why())
-                        .startsWith("It has 6291456 bytes, expected at most 5242880."));
+                        .startsWith("It exceeds the limit of 5,242,880 bytes in one diagram or form."));
     }
 
     @Test

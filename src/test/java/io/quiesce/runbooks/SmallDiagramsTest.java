@@ -83,7 +83,7 @@ class SmallDiagramsTest {
         diagrams.add(drawing.endEvent().done());
 
         assertThat(broken(diagrams.toArray(BpmnModelInstance[]::new)))
-                .filteredOn(breach -> breach.rule() == Rule.TOO_MANY_PATHS)
+                .filteredOn(breach -> breach.rule() == Rule.LIMIT_EXCEEDED)
                 .extracting(Breach::element)
                 .containsExactly("x");
     }

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
-/** The text of a diagram. Pure. */
+/** The text of a diagram. Markup that is never closed matches to the end of the text, so each search is linear. Pure. */
 public final class DiagramText {
 
     private static final String NAMESPACE = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
     private static final String BEFORE_THE_ROOT =
-            "\\A(?:\\s++|<\\?.*?\\?>|<!--.*?-->|<![^\\[>]*+(?:\\[.*?])?+\\s*+>)*+";
+            "\\A(?:\\s++|<\\?.*?(?:\\?>|\\z)|<!--.*?(?:-->|\\z)|<![^\\[>]*+(?:\\[.*?(?:]|\\z))?+\\s*+>)*+";
 
     /** The first element of a diagram, up to the end of its tag. */
     private static final Pattern ROOT =
@@ -24,16 +24,16 @@ public final class DiagramText {
 
     /** Matches a comment, CDATA, a processing instruction or a start tag. Only a tag has real attributes. */
     private static final Pattern MARKUP = Pattern.compile(
-            "<!--.*?-->|<!\\[CDATA\\[.*?]]>|<\\?.*?\\?>|<[^!?/\\s](?:[^<>\"']++|\"[^\"]*+\"|'[^']*+')*+>",
+            "<!--.*?(?:-->|\\z)|<!\\[CDATA\\[.*?(?:]]>|\\z)|<\\?.*?(?:\\?>|\\z)|<[^!?/\\s](?:[^<>\"']++|\"[^\"<]*+\"|'[^'<]*+')*+>",
             Pattern.DOTALL);
 
     private static final Pattern ATTRIBUTE =
-            Pattern.compile("\\s++([^\\s=<>/\"']++)\\s*+=\\s*+(?:\"[^\"]*+\"|'[^']*+')");
+            Pattern.compile("(?<!\\s)\\s++([^\\s=<>/\"']++)\\s*+=\\s*+(?:\"[^\"]*+\"|'[^']*+')");
 
     private static final Pattern HINT = Pattern.compile(".+:(schemaLocation|noNamespaceSchemaLocation)");
 
     private static final Pattern DOCUMENT_TYPE =
-            Pattern.compile("\\A(?:\\s++|<\\?.*?\\?>|<!--.*?-->)*+<!DOCTYPE", Pattern.DOTALL);
+            Pattern.compile("\\A(?:\\s++|<\\?.*?(?:\\?>|\\z)|<!--.*?(?:-->|\\z))*+<!DOCTYPE", Pattern.DOTALL);
 
     private DiagramText() {}
 

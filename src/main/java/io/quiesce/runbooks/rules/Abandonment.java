@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.rules;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,8 +27,8 @@ final class Abandonment {
         return contents.all()
                 .filter(phase -> !phase.isStartable())
                 .flatMap(phase -> contents.callsOf(phase).stream())
-                .filter(call -> goesOn(call) && !isAskedFor(call))
-                .flatMap(call -> firstUncaught(contents, call).stream());
+                .flatMap(call ->
+                        firstUncaught(contents, call).filter(any -> !isAskedFor(call) && goesOn(call)).stream());
     }
 
     private static Optional<Breach> firstUncaught(Contents contents, Located<CallActivity> call) {
@@ -53,13 +52,10 @@ final class Abandonment {
     }
 
     private static boolean isAskedFor(Located<CallActivity> call) {
-        List<String> outcome = Outcomes.takenBack(call);
         Set<FlowNode> after = call.diagram().laterThan(call.element());
-        return call.diagram()
-                .all(SequenceFlow.class)
-                .filter(flow -> after.contains(flow.getSource()))
-                .flatMap(Expressions::variablesOf)
-                .anyMatch(outcome::contains);
+        return Outcomes.takenBack(call).stream()
+                .flatMap(outcome -> call.diagram().readersOf(outcome).stream())
+                .anyMatch(reader -> reader.element() instanceof SequenceFlow flow && after.contains(flow.getSource()));
     }
 
     private static boolean isCaught(Contents contents, Located<CallActivity> call, EndEvent end) {

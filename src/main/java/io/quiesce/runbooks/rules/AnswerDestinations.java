@@ -19,8 +19,8 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
  */
 final class AnswerDestinations {
 
-    /** These answers may both lead back to the phase, because the steps leave out skipped work themselves. */
-    private static final Set<String> RETRY_AND_SKIP = Set.of("retry", "skip");
+    /** These pairs may both lead back to the work, because the steps read the decision themselves. */
+    private static final Set<Set<String>> READ_BY_STEPS = Set.of(Set.of("retry", "skip"), Set.of("retry", "wait"));
 
     private static final Set<String> STOPS = Set.of("abandon", "reject", "leave-as-is");
 
@@ -104,7 +104,7 @@ final class AnswerDestinations {
                 for (String other : choices.subList(i + 1, choices.size())) {
                     Set<Destination> one = byChoice.getOrDefault(choices.get(i), Set.of());
                     if (isSame(asked, one, byChoice.getOrDefault(other, Set.of()))
-                            && !(RETRY_AND_SKIP.equals(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
+                            && !(READ_BY_STEPS.contains(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
                         breaches.add(SafetySentences.answersAlike(
                                 file(asked), asked.task(), choices.get(i), other, each(one, Destination::node)));
                     }

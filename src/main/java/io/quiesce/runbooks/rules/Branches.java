@@ -19,14 +19,14 @@ final class Branches {
      * @param ends the paths at the non-terminating ends of branches
      * @param forks the branches of each fork, by its id
      */
-    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<ParallelBranch>> forks) {
+    static List<Path> finishedPaths(List<Path> ends, Map<String, Set<ParallelBranch>> forks, WorkBudget budget) {
         Map<ParallelBranch, List<Path>> byBranch = new HashMap<>();
         ends.forEach(
                 path -> path.branches().forEach(branch -> byBranch.computeIfAbsent(branch, any -> new ArrayList<>())
                         .add(path)));
         return ends.stream()
                 .filter(path -> path.branches().stream().noneMatch(ParallelBranch::isOfEvent))
-                .flatMap(path -> withOthers(path, byBranch, forks).stream())
+                .flatMap(path -> withOthers(path, byBranch, forks, budget).stream())
                 .toList();
     }
 
@@ -38,7 +38,10 @@ final class Branches {
     }
 
     private static Optional<Path> withOthers(
-            Path path, Map<ParallelBranch, List<Path>> byBranch, Map<String, Set<ParallelBranch>> forks) {
+            Path path,
+            Map<ParallelBranch, List<Path>> byBranch,
+            Map<String, Set<ParallelBranch>> forks,
+            WorkBudget budget) {
         Path all = path;
         for (ParallelBranch branch : path.branches()) {
             for (ParallelBranch other : forks.getOrDefault(branch.origin(), Set.of())) {
@@ -46,6 +49,7 @@ final class Branches {
                 if (ends.isEmpty()) {
                     return Optional.empty();
                 }
+                budget.spend(4L * path.size() * ends.size());
                 all = other.equals(branch) ? all : all.joined(Path.common(ends));
             }
         }

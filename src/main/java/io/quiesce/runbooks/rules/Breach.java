@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.rules;
 
+import java.util.List;
+
 /**
  * One place where a deployment breaks a rule.
  *
@@ -18,5 +20,10 @@ public record Breach(String file, String element, Rule rule, String problem, Str
 
     boolean isAt(String otherFile, String otherElement) {
         return file.equals(otherFile) && element.equals(otherElement);
+    }
+
+    /** Returns the file and the element, as a key. */
+    List<String> place() {
+        return List.of(file, element);
     }
 }

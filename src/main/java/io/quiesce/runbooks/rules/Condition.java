@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.camunda.bpm.impl.juel.AstBinary;
 import org.camunda.bpm.impl.juel.AstEval;
@@ -17,6 +18,11 @@ import org.camunda.bpm.impl.juel.TreeBuilderException;
 
 /** Evaluates the condition of a flow as far as the known variables allow. */
 record Condition(Optional<AstNode> tree) {
+
+    /** Values that may be a boolean or a number at run time. The engine converts whatever is compared with them. */
+    private static final Pattern CONVERTS = Pattern.compile("true|false|-?\\d[\\d.E-]*");
+
+    private static final Set<String> BOOLEANS = Set.of("true", "false");
 
     /** Parses a condition. An unparsable condition has an unknown value. */
     static Condition of(String text) {
@@ -33,15 +39,22 @@ record Condition(Optional<AstNode> tree) {
         return tree.flatMap(node -> value(node, known));
     }
 
+    /** Returns "true" or "false"; empty if the value is unknown, or is a text that the engine would have to convert. */
+    Optional<String> truth(Map<String, String> known) {
+        return value(known).filter(BOOLEANS::contains);
+    }
+
     private static Optional<String> value(AstNode node, Map<String, String> known) {
         if (node instanceof AstLiteral literal) {
-            return Optional.of(String.valueOf(literal.eval(null, null)));
+            return Optional.ofNullable(literal.eval(null, null)).map(String::valueOf);
         }
         if (node instanceof AstIdentifier variable) {
             return Optional.ofNullable(known.get(variable.getName()));
         }
         if (node instanceof AstUnary unary && unary.getOperator() == AstUnary.NOT) {
-            return value(child(node, 0), known).map(value -> String.valueOf(!value.equals("true")));
+            return value(child(node, 0), known)
+                    .filter(BOOLEANS::contains)
+                    .map(value -> String.valueOf(!value.equals("true")));
         }
         if (node instanceof AstBinary binary) {
             return value(binary, value(child(node, 0), known), value(child(node, 1), known));
@@ -56,9 +69,9 @@ record Condition(Optional<AstNode> tree) {
             if (left.equals(decisive) || right.equals(decisive)) {
                 return decisive;
             }
-            return left.isPresent() && right.isPresent() ? left : Optional.empty();
+            return left.equals(right) ? left.filter(BOOLEANS::contains) : Optional.empty();
         }
-        if (left.isEmpty() || right.isEmpty()) {
+        if (left.isEmpty() || right.isEmpty() || !isComparable(left.get(), right.get())) {
             return Optional.empty();
         }
         boolean equal = left.equals(right);
@@ -66,6 +79,17 @@ record Condition(Optional<AstNode> tree) {
             return Optional.of(String.valueOf(equal));
         }
         return node.getOperator() == AstBinary.NE ? Optional.of(String.valueOf(!equal)) : Optional.empty();
+    }
+
+    /** Whether comparing the two as texts gives the engine's result. For the engine, 'True' equals true and '01' equals 1. */
+    private static boolean isComparable(String left, String right) {
+        return left.equals(right)
+                || (BOOLEANS.contains(left) && BOOLEANS.contains(right))
+                || !(converts(left) || converts(right));
+    }
+
+    private static boolean converts(String value) {
+        return CONVERTS.matcher(value).matches();
     }
 
     /** Whether the condition asks for one of these values: {@code x == 'force'} does, {@code x != 'force'} does not. */
@@ -111,8 +135,10 @@ record Condition(Optional<AstNode> tree) {
             addImplied(child(node, 1), outcome, implied);
         } else if (sidesAreEqual
                 && child(node, 0) instanceof AstIdentifier variable
-                && child(node, 1) instanceof AstLiteral literal) {
-            implied.put(variable.getName(), String.valueOf(literal.eval(null, null)));
+                && child(node, 1) instanceof AstLiteral literal
+                && literal.eval(null, null) instanceof String text
+                && !converts(text)) {
+            implied.put(variable.getName(), text);
         }
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.work.InputKind;
 import io.quiesce.work.StepCatalogue;
@@ -21,6 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,15 +42,25 @@ record Contents(
     /** The step that gets the right to act on a cluster. */
     static final String TAKE_LEASE = "takeLease";
 
-    static Contents of(Submission submission, StepCatalogue steps, Inventory inventory, Originals originals) {
-        ReadFiles read = new ReadFiles(submission);
+    static Contents of(
+            Submission submission, StepCatalogue steps, Inventory inventory, Originals originals, WorkBudget budget) {
+        ReadFiles read = new ReadFiles(submission, budget);
         Stream<Diagram> runbooks = read.diagrams().values().stream().filter(Diagram::isStartable);
         return new Contents(submission, read, reached(read.diagrams(), runbooks), steps, inventory, originals);
     }
 
     /** For reading a deployed runbook, which needs neither the inventory nor the originals. */
     static Contents of(Map<String, FileText> files, StepCatalogue steps) {
-        return of(new Submission(files, Optional.empty()), steps, new Inventory(List.of()), Map::of);
+        return of(
+                new Submission(files, Optional.empty()),
+                steps,
+                new Inventory(List.of()),
+                Map::of,
+                WorkBudget.unlimited());
+    }
+
+    WorkBudget budget() {
+        return read.budget();
     }
 
     /** The names of all its resources, in order. */
@@ -67,7 +79,9 @@ record Contents(
     }
 
     Optional<ParsedForm> form(@Nullable String id) {
-        return Optional.ofNullable(read.forms().get(String.valueOf(id)));
+        Optional<ParsedForm> form = Optional.ofNullable(read.forms().get(String.valueOf(id)));
+        form.ifPresent(found -> budget().spend(4L * found.answers().size()));
+        return form;
     }
 
     /** Returns the variables that a form submits; none if the form is missing. */
@@ -77,8 +91,8 @@ record Contents(
 
     /** Returns the ids of the given processes and of all that they call, directly or indirectly. */
     private static Set<String> reached(Map<String, Diagram> diagrams, Stream<Diagram> from) {
-        Set<Diagram> reached = Diagram.reachable(from.toList(), diagram -> diagram.all(CallActivity.class)
-                .map(call -> diagrams.get(String.valueOf(call.getCalledElement())))
+        Set<Diagram> reached = Diagram.reachable(from.toList(), diagram -> diagram.calledIds().stream()
+                .map(diagrams::get)
                 .filter(Objects::nonNull)
                 .toList());
         return reached.stream().map(Diagram::id).collect(Collectors.toSet());
@@ -87,7 +101,7 @@ record Contents(
     /** Returns the caller and all processes that it calls, directly or indirectly, in the order of their ids. */
     List<Diagram> reachedFrom(Diagram caller) {
         Set<String> ids = reached(diagrams(), Stream.of(caller));
-        return all().filter(diagram -> ids.contains(diagram.id())).toList();
+        return ids.stream().sorted().map(diagrams()::get).toList();
     }
 
     /** Returns the service tasks in an element and in the processes that it calls. */
@@ -118,7 +132,7 @@ record Contents(
 
     /** Returns the clusters that a process may run on, going by the stacks of the runbooks that reach it. */
     List<Cluster> clustersOf(Diagram diagram) {
-        List<String> runbooks = runbooksOf(diagram);
+        List<String> runbooks = runbooksOf(diagram).stream().map(Diagram::id).toList();
         return inventory.clusters().stream()
                 .filter(cluster -> runbooks.stream().anyMatch(cluster.stack()::isOf))
                 .toList();
@@ -126,23 +140,35 @@ record Contents(
 
     /** Whether only whole-cluster runbooks reach the process. Ignores unknown runbooks, which another rule reports. */
     boolean isAboutNoNode(Diagram diagram) {
-        List<RunbookStartVariables> starts = runbooksOf(diagram).stream()
-                .flatMap(id -> originals.startOf(id).stream())
+        List<Diagram> known = runbooksOf(diagram).stream()
+                .filter(runbook -> originals.startOf(runbook.id()).isPresent())
                 .toList();
-        return !starts.isEmpty() && starts.stream().noneMatch(RunbookStartVariables::isForOneNode);
+        return !known.isEmpty() && known.stream().noneMatch(this::isForOneNode);
     }
 
-    private List<String> runbooksOf(Diagram diagram) {
+    /** Where the node is optional, the start form decides: without a field for it, a person cannot choose one. */
+    private boolean isForOneNode(Diagram runbook) {
+        RunbookStartVariables start = originals.startOf(runbook.id()).orElseThrow();
+        return start.required().contains(NodeSelector.NODE)
+                || (start.isForOneNode()
+                        && runbook.in(runbook.process(), StartEvent.class)
+                                .anyMatch(event -> form(event.getCamundaFormRef())
+                                        .map(form -> form.keys().contains(NodeSelector.NODE))
+                                        .orElse(true)));
+    }
+
+    /** Returns the runbooks that are this process or call it, directly or indirectly. */
+    List<Diagram> runbooksOf(Diagram diagram) {
         return all().filter(Diagram::isStartable)
                 .filter(runbook -> reachedFrom(runbook).contains(diagram))
-                .map(Diagram::id)
                 .toList();
     }
 
     /** Returns the call activities in the deployment that call this process. */
     List<Located<CallActivity>> callsOf(Diagram called) {
-        return calls().filter(call -> called.id().equals(call.element().getCalledElement()))
-                .toList();
+        List<Located<CallActivity>> calls = read.callsOf(called.id());
+        budget().spend((long) calls.size() * WorkBudget.PER_ELEMENT);
+        return calls;
     }
 
     /** Returns the elements of a type in all diagrams. */
@@ -165,6 +191,7 @@ record Contents(
 
     /** Whether some step sets a variable, or reads it from the run. */
     boolean isOfSteps(String variable) {
+        budget().spend(steps.all().size());
         return steps.all().stream()
                 .anyMatch(step -> step.sets().containsKey(variable)
                         || step.input(variable).filter(StepInput::variable).isPresent());
@@ -183,17 +210,20 @@ record Contents(
 
     /** Returns the variables that a step sets when it ends, including those whose names the editor chose. */
     Set<String> setBy(ServiceTask task) {
-        Set<String> names = new HashSet<>();
-        step(task).ifPresent(step -> {
-            names.addAll(step.sets().keySet());
-            step.inputs().stream()
-                    .filter(input -> input.kind() == InputKind.NAME)
-                    .flatMap(input -> Stream.ofNullable(Diagram.inputs(task).get(input.name())))
-                    .map(named -> named.getTextContent().strip())
-                    .filter(name -> !name.isEmpty())
-                    .forEach(names::add);
-        });
+        Set<String> names = new HashSet<>(namedBy(task));
+        step(task).ifPresent(step -> names.addAll(step.sets().keySet()));
         return names;
+    }
+
+    /** Returns the names that the editor chose for the results of a step. */
+    List<String> namedBy(ServiceTask task) {
+        return step(task).stream()
+                .flatMap(step -> step.inputs().stream())
+                .filter(input -> input.kind() == InputKind.NAME)
+                .flatMap(input -> Stream.ofNullable(Diagram.inputs(task).get(input.name())))
+                .map(named -> named.getTextContent().strip())
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     /** Returns the service tasks of a diagram. Leaves out those with an unknown step. */

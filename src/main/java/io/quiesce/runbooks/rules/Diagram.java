@@ -2,8 +2,10 @@ package io.quiesce.runbooks.rules;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -11,11 +13,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.Activity;
+import org.camunda.bpm.model.bpmn.instance.Artifact;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.EventDefinition;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
@@ -33,7 +37,6 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputOutput;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOutputParameter;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
-import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
 /** One process of a deployment, as a graph of its elements. A scope is the process or one of its sub-processes. */
@@ -41,34 +44,59 @@ final class Diagram {
 
     private final String file;
     private final Process process;
+    private final WorkBudget budget;
     private final List<FlowElement> elements = new ArrayList<>();
-    private final Map<String, List<FlowNode>> next = new HashMap<>();
-    private final Map<String, List<SequenceFlow>> flows = new HashMap<>();
-    private final Map<String, Integer> entries = new HashMap<>();
-    private final Map<String, List<BoundaryEvent>> boundaries = new HashMap<>();
+    private final Map<Class<?>, List<FlowElement>> byType = new ConcurrentHashMap<>();
+    private final Map<ModelElementInstance, List<FlowElement>> children = new HashMap<>();
+    private final Map<ModelElementInstance, ModelElementInstance> parents = new HashMap<>();
+    private final Map<ModelElementInstance, List<SubProcess>> handlers = new HashMap<>();
+    private final Set<String> calledIds = new HashSet<>();
+    private final Map<String, List<Reader>> readers = new HashMap<>();
+    private final Map<ModelElementInstance, List<FlowNode>> next = new HashMap<>();
+    private final Map<ModelElementInstance, List<SequenceFlow>> flows = new HashMap<>();
+    private final Map<ModelElementInstance, Integer> entries = new HashMap<>();
+    private final Map<ModelElementInstance, List<BoundaryEvent>> boundaries = new HashMap<>();
     private final Map<String, Element> xmlById = new HashMap<>();
 
-    Diagram(String file, Process process) {
+    /** An expression that reads a variable, and the element that holds it. */
+    record Reader(FlowElement element, String expression) {}
+
+    Diagram(String file, Process process, Element xml, WorkBudget budget) {
         this.file = file;
+        this.budget = budget;
         this.process = process;
         gather(process);
-        var xml = process.getModelInstance().getDocument().getDomSource();
-        index(((Document) xml.getNode()).getDocumentElement());
-        all(SequenceFlow.class).forEach(flow -> {
-            if (flow.getSource() != null && flow.getTarget() != null) {
-                add(next, flow.getSource(), flow.getTarget());
-                add(flows, flow.getSource(), flow);
-                entries.merge(flow.getTarget().getId(), 1, Integer::sum);
+        index(xml);
+        for (SequenceFlow flow : all(SequenceFlow.class).toList()) {
+            FlowNode source = flow.getSource();
+            FlowNode target = flow.getTarget();
+            if (source != null && target != null) {
+                add(next, source, target);
+                add(flows, source, flow);
+                entries.merge(target, 1, Integer::sum);
             }
-        });
+        }
+        all(CallActivity.class).forEach(call -> calledIds.add(String.valueOf(call.getCalledElement())));
+        elements.stream().filter(element -> element.getId() != null).forEach(this::indexReaders);
+        all(SubProcess.class)
+                .filter(SubProcess::triggeredByEvent)
+                .forEach(handler -> add(handlers, handler.getParentElement(), handler));
         all(IntermediateThrowEvent.class).forEach(this::connectLink);
         all(BoundaryEvent.class)
                 .filter(event -> event.getAttachedTo() != null)
                 .forEach(event -> add(boundaries, event.getAttachedTo(), event));
     }
 
-    private static <T> void add(Map<String, List<T>> byId, FlowNode node, T value) {
-        byId.computeIfAbsent(node.getId(), id -> new ArrayList<>()).add(value);
+    private void indexReaders(FlowElement element) {
+        for (String text : Expressions.of(this, element)) {
+            Expressions.read(text).variables().forEach(variable -> readers.computeIfAbsent(
+                            variable, any -> new ArrayList<>())
+                    .add(new Reader(element, text)));
+        }
+    }
+
+    private static <T> void add(Map<ModelElementInstance, List<T>> byNode, ModelElementInstance node, T value) {
+        byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(value);
     }
 
     private void connectLink(IntermediateThrowEvent link) {
@@ -85,8 +113,11 @@ final class Diagram {
     }
 
     private void gather(ModelElementInstance scope) {
-        for (FlowElement element : scope.getChildElementsByType(FlowElement.class)) {
+        List<FlowElement> inScope = List.copyOf(scope.getChildElementsByType(FlowElement.class));
+        children.put(scope, inScope);
+        for (FlowElement element : inScope) {
             elements.add(element);
+            parents.put(element, scope);
             if (element instanceof SubProcess) {
                 gather(element);
             }
@@ -122,33 +153,68 @@ final class Diagram {
 
     /** Includes the elements of sub-processes. {@link ReadFiles} refuses a file in which an element has no id. */
     <T extends ModelElementInstance> Stream<T> all(Class<T> type) {
-        return elements.stream().filter(type::isInstance).map(type::cast);
+        return ofType(
+                byType.computeIfAbsent(
+                        type, any -> elements.stream().filter(type::isInstance).toList()),
+                type);
+    }
+
+    private <T> Stream<T> ofType(List<? extends FlowElement> candidates, Class<T> type) {
+        List<T> found =
+                candidates.stream().filter(type::isInstance).map(type::cast).toList();
+        budget.spend(1 + candidates.size() / 4 + (long) found.size() * WorkBudget.PER_ELEMENT);
+        return found.stream();
+    }
+
+    /** Returns the annotations or associations of the whole file: those of a pool stand outside its process. */
+    <T extends Artifact> Stream<T> artifacts(Class<T> type) {
+        Collection<T> found = process.getModelInstance().getModelElementsByType(type);
+        budget.spend(elements.size() + 2L * found.size() * WorkBudget.PER_ELEMENT);
+        return found.stream();
+    }
+
+    /** Returns the ids of the processes that this one calls. */
+    Set<String> calledIds() {
+        budget.spend(WorkBudget.PER_ELEMENT + calledIds.size());
+        return calledIds;
+    }
+
+    /** Returns the expressions that read a variable, except those in mappings. */
+    List<Reader> readersOf(String variable) {
+        List<Reader> found = readers.getOrDefault(variable, List.of());
+        budget.spend(found.size());
+        return found;
     }
 
     /** Returns the elements of a type directly in a scope, without those in its sub-processes. */
     <T extends FlowElement> Stream<T> in(ModelElementInstance scope, Class<T> type) {
-        return all(type).filter(element -> element.getParentElement().equals(scope));
+        return ofType(children.getOrDefault(scope, List.of()), type);
     }
 
     /** Returns the elements of a type inside a node at any depth, and the node itself if it has that type. */
     <T extends FlowNode> Stream<T> within(FlowNode node, Class<T> type) {
-        return all(type)
-                .filter(inner -> inner.equals(node) || scopesAround(inner).contains(node));
+        List<FlowElement> subtree = new ArrayList<>(List.of(node));
+        for (int i = 0; i < subtree.size(); i++) {
+            subtree.addAll(children.getOrDefault(subtree.get(i), List.of()));
+        }
+        return ofType(subtree, type);
     }
 
     /** Returns the targets of a node's outgoing flows, or of the link that it throws. */
     List<FlowNode> after(FlowNode node) {
-        return next.getOrDefault(node.getId(), List.of());
+        List<FlowNode> targets = next.getOrDefault(node, List.of());
+        budget.spend(1L + targets.size());
+        return targets;
     }
 
     /** The flows out of a node, in the order in which the engine looks at them. */
     List<SequenceFlow> flowsFrom(FlowNode node) {
-        return flows.getOrDefault(node.getId(), List.of());
+        return flows.getOrDefault(node, List.of());
     }
 
     /** How many flows lead to a node. */
     int flowsTo(FlowNode node) {
-        return entries.getOrDefault(node.getId(), 0);
+        return entries.getOrDefault(node, 0);
     }
 
     /** Returns the nodes in the same scope that are reachable from this node over at least one flow. */
@@ -189,12 +255,14 @@ final class Diagram {
     }
 
     List<BoundaryEvent> boundariesOf(ModelElementInstance element) {
-        return element instanceof Activity activity ? boundaries.getOrDefault(activity.getId(), List.of()) : List.of();
+        List<BoundaryEvent> events = boundaries.getOrDefault(element, List.of());
+        budget.spend(events.size());
+        return events;
     }
 
     /** The event sub-processes of a scope. */
     Stream<SubProcess> handlersOf(ModelElementInstance scope) {
-        return in(scope, SubProcess.class).filter(SubProcess::triggeredByEvent);
+        return ofType(handlers.getOrDefault(scope, List.of()), SubProcess.class);
     }
 
     /** Returns the end events that end the process: its own, and those of its interrupting event sub-processes. */
@@ -212,9 +280,10 @@ final class Diagram {
         List<ModelElementInstance> scopes = new ArrayList<>();
         ModelElementInstance scope = element;
         while (!scope.equals(process)) {
-            scope = scope.getParentElement();
+            scope = parents.containsKey(scope) ? parents.get(scope) : scope.getParentElement();
             scopes.add(scope);
         }
+        budget.spend(scopes.size());
         return scopes;
     }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.impl.juel.AstEval;
 import org.camunda.bpm.impl.juel.Builder;
+import org.camunda.bpm.impl.juel.Tree;
 import org.camunda.bpm.impl.juel.TreeBuilderException;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
@@ -34,9 +35,9 @@ final class Expressions {
      *
      * @param variables the names that it looks up
      * @param fault the parse error, if any
-     * @param callsMethod whether it calls a method and is not a {@link DateExpression}
+     * @param violation what it does beyond {@link AllowedAccess}, if anything
      */
-    record ParsedExpression(Set<String> variables, Optional<String> fault, boolean callsMethod) {}
+    record ParsedExpression(Set<String> variables, Optional<String> fault, Optional<String> violation) {}
 
     static boolean quotes(String text, String word) {
         return text.contains('"' + word + '"') || text.contains("'" + word + "'");
@@ -53,25 +54,22 @@ final class Expressions {
 
     static ParsedExpression read(String text) {
         try {
-            return new ParsedExpression(variables(new Builder(), text), Optional.empty(), false);
+            Tree tree = new Builder(Builder.Feature.METHOD_INVOCATIONS).build(text);
+            Set<String> variables = new LinkedHashSet<>();
+            tree.getIdentifierNodes().forEach(identifier -> variables.add(identifier.getName()));
+            return new ParsedExpression(variables, Optional.empty(), AllowedAccess.violation(tree.getRoot()));
         } catch (TreeBuilderException unreadable) {
-            return withMethods(text);
+            return new ParsedExpression(
+                    Set.of(), Optional.of(String.valueOf(unreadable.getMessage())), Optional.empty());
         }
     }
 
-    private static ParsedExpression withMethods(String text) {
-        try {
-            Builder lenient = new Builder(Builder.Feature.METHOD_INVOCATIONS);
-            return new ParsedExpression(variables(lenient, text), Optional.empty(), !DateExpression.matches(text));
-        } catch (TreeBuilderException unreadable) {
-            return new ParsedExpression(Set.of(), Optional.of(String.valueOf(unreadable.getMessage())), false);
-        }
-    }
-
-    private static Set<String> variables(Builder builder, String text) {
-        Set<String> variables = new LinkedHashSet<>();
-        builder.build(text).getIdentifierNodes().forEach(identifier -> variables.add(identifier.getName()));
-        return variables;
+    /** Returns the expressions in the attributes of an element outside the flow, such as a process or a message. */
+    static List<String> ofAttributes(Element element) {
+        List<String> found = new ArrayList<>();
+        // the name of a process is never evaluated, but that of a message or a signal is
+        gatherAttributes(element, Set.of("message", "signal").contains(element.getLocalName()), found);
+        return found;
     }
 
     /** Returns an element's expressions, except its mappings, its delegate expression and those of nested elements. */
@@ -81,14 +79,18 @@ final class Expressions {
         return found;
     }
 
-    private static void gather(Element element, boolean top, boolean ofUserTask, List<String> found) {
+    private static void gatherAttributes(Element element, boolean withName, List<String> found) {
         for (int i = 0; i < element.getAttributes().getLength(); i++) {
             Node attribute = element.getAttributes().item(i);
             String name = String.valueOf(attribute.getLocalName());
-            if (!name.equals("delegateExpression") && (ofUserTask || !name.equals("name"))) {
+            if (!name.equals("delegateExpression") && (withName || !name.equals("name"))) {
                 add(attribute.getNodeValue(), found);
             }
         }
+    }
+
+    private static void gather(Element element, boolean top, boolean ofUserTask, List<String> found) {
+        gatherAttributes(element, ofUserTask, found);
         List<Element> children = childrenOf(element);
         if (children.isEmpty() && (!top || ofUserTask)) {
             add(element.getTextContent(), found);

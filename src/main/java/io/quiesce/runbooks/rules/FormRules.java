@@ -130,15 +130,34 @@ final class FormRules {
         contents.form(use.ref())
                 .flatMap(form -> optionMisfit(use, form, choices))
                 .ifPresent(breaches::add);
+        contents.form(use.ref())
+                .filter(form -> isDecisionLocked(contents, form, choices))
+                .ifPresent(form -> breaches.add(FormSentences.decisionLocked(use, form)));
         return breaches;
+    }
+
+    private static Stream<ParsedForm.SubmittedField> decisions(ParsedForm form) {
+        return form.answers().stream().filter(answer -> answer.variable().equals("decision") && !answer.isPart());
+    }
+
+    /** Whether the form has a field for the decision, and no person could ever use it. */
+    private static boolean isDecisionLocked(Contents contents, ParsedForm form, List<String> choices) {
+        return decisions(form).findAny().isPresent()
+                && decisions(form).allMatch(decision -> {
+                    // a read-only field still submits its default, which is enough if there is no other choice
+                    boolean isPreset = choices.equals(
+                            List.of(decision.field().path("defaultValue").asText()));
+                    return Stream.concat(decision.groups().stream(), Stream.of(decision.field()))
+                            .anyMatch(part -> FeelRules.isAlwaysTrue(
+                                            part.path("conditional").path("hide"), contents.budget())
+                                    || (!isPreset && FeelRules.isAlwaysTrue(part.path("readonly"), contents.budget())));
+                });
     }
 
     /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
     private static Optional<Breach> optionMisfit(FormUse use, ParsedForm form, List<String> choices) {
-        List<JsonNode> decisions = form.answers().stream()
-                .filter(answer -> answer.variable().equals("decision") && !answer.isPart())
-                .map(ParsedForm.SubmittedField::field)
-                .toList();
+        List<JsonNode> decisions =
+                decisions(form).map(ParsedForm.SubmittedField::field).toList();
         if (decisions.stream().anyMatch(field -> field.has("valuesKey") || field.has("valuesExpression"))) {
             return Optional.empty();
         }

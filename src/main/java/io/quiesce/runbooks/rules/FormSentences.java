@@ -91,6 +91,14 @@ final class FormSentences {
                 "Give the field with the key 'decision' the same options as the task's property 'choices'.");
     }
 
+    static Breach decisionLocked(FormUse use, ParsedForm form) {
+        return use.breach(
+                Rule.CHOICES_NOT_OFFERED,
+                "In the form '%s', the field 'decision' is always read-only or always hidden, so nobody can choose."
+                        .formatted(form.id()),
+                "Clear 'Read only' and 'Hide if' of the field, and of the groups around it.");
+    }
+
     static Breach fieldNotShown(ParsedForm form, JsonNode field, Set<String> types) {
         String type = field.path("type").asText();
         boolean isFrame = type.equals("iframe");

@@ -1,14 +1,16 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
@@ -35,7 +37,8 @@ final class LiveVariables {
 
     private final Map<SequenceFlow, Set<String>> readByFlow = new HashMap<>();
     private final Map<FlowNode, Set<String>> writtenByNode = new HashMap<>();
-    private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
+    private final Map<Diagram, Set<FlowNode>> backwards = new HashMap<>();
+    private final Set<String> everLive = new HashSet<>();
     private boolean changed;
 
     LiveVariables(Contents contents) {
@@ -48,7 +51,9 @@ final class LiveVariables {
 
     /** Returns the variables that are live when a run reaches an element. */
     Set<String> at(Diagram diagram, FlowNode node) {
-        return before.getOrDefault(diagram.id(), Map.of()).getOrDefault(node, Set.of());
+        Set<String> live = before.getOrDefault(diagram.id(), Map.of()).getOrDefault(node, Set.of());
+        contents.budget().spend(3L * live.size());
+        return live;
     }
 
     /** Returns the variables that are live at the start of a scope, or of any of its event sub-processes. */
@@ -60,18 +65,38 @@ final class LiveVariables {
     }
 
     private void round(Diagram diagram) {
-        List<FlowNode> nodes = new ArrayList<>(diagram.all(FlowNode.class).toList());
-        // liveness propagates backwards, and the file mostly lists elements in the order they were drawn
-        Collections.reverse(nodes);
-        for (FlowNode node : nodes) {
+        for (FlowNode node : backwards.computeIfAbsent(diagram, LiveVariables::backwards)) {
+            contents.budget().spend(4L * WorkBudget.PER_ELEMENT);
             Set<String> live = after(diagram, node);
             live.removeAll(writtenBy(diagram, node));
             live.addAll(within(diagram, node));
             diagram.boundariesOf(node).forEach(event -> live.addAll(at(diagram, event)));
+            everLive.addAll(live);
             changed |= before.computeIfAbsent(diagram.id(), any -> new HashMap<>())
                     .computeIfAbsent(node, any -> new HashSet<>())
                     .addAll(live);
         }
+    }
+
+    /** Returns each element after those that follow it. Liveness spreads backwards, so this order needs few rounds. */
+    private static Set<FlowNode> backwards(Diagram diagram) {
+        Set<FlowNode> order = new LinkedHashSet<>();
+        Set<FlowNode> begun = new HashSet<>();
+        Deque<FlowNode> open = new ArrayDeque<>(diagram.startsOf(diagram.process()));
+        diagram.all(FlowNode.class).forEach(open::addLast);
+        while (!open.isEmpty()) {
+            FlowNode node = open.pop();
+            if (begun.add(node)) {
+                open.push(node);
+                Stream.of(diagram.startsOf(node), diagram.boundariesOf(node), diagram.after(node))
+                        .flatMap(List::stream)
+                        .filter(next -> !begun.contains(next))
+                        .forEach(open::push);
+            } else {
+                order.add(node);
+            }
+        }
+        return order;
     }
 
     /** Returns the variables that are live after an element. */
@@ -97,7 +122,7 @@ final class LiveVariables {
     /** Returns the variables that a caller maps out of this process and may read afterwards. */
     private Set<String> readByCallers(Diagram diagram) {
         Set<String> live = new HashSet<>();
-        for (Located<CallActivity> call : calls.computeIfAbsent(diagram.id(), any -> contents.callsOf(diagram))) {
+        for (Located<CallActivity> call : contents.callsOf(diagram)) {
             Set<String> later = afterAnyExit(call.diagram(), call.element());
             Diagram.extensions(call.element(), CamundaOut.class)
                     .filter(out -> later.contains(String.valueOf(out.getCamundaTarget())))
@@ -152,6 +177,15 @@ final class LiveVariables {
         return live;
     }
 
+    /** Like {@link #writtenBy}, but a call that takes all variables back may set any. */
+    Set<String> mayBeWrittenBy(Diagram diagram, FlowNode node) {
+        boolean takesAll = node instanceof CallActivity
+                && Diagram.extensions(node, CamundaOut.class).anyMatch(out -> out.getCamundaVariables() != null);
+        Set<String> written = takesAll ? everLive : writtenBy(diagram, node);
+        contents.budget().spend(written.size());
+        return written;
+    }
+
     /** Returns the variables that an element always sets when it completes. */
     Set<String> writtenBy(Diagram diagram, FlowNode node) {
         return writtenByNode.computeIfAbsent(node, any -> findWritten(diagram, node));
@@ -160,6 +194,7 @@ final class LiveVariables {
     private Set<String> findWritten(Diagram diagram, FlowNode node) {
         Set<String> written = new HashSet<>();
         Diagram.outputs(node).forEach(output -> written.add(String.valueOf(output.getCamundaName())));
+        Variables.ofCaughtEvent(node).forEach(written::add);
         if (node instanceof ServiceTask task) {
             written.addAll(contents.setBy(task));
         } else if (node instanceof UserTask task) {

@@ -4,13 +4,13 @@ import static io.quiesce.runbooks.rules.Expressions.quotes;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
-import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 
 /**
@@ -38,6 +38,7 @@ final class Outcomes {
         List<List<String>> readers = contents.callsOf(diagram).stream()
                 .map(Outcomes::readers)
                 .filter(texts -> setsUsual || !texts.isEmpty())
+                .distinct()
                 .toList();
         return diagram.ends()
                 .filter(end -> !Diagram.has(end, ErrorEventDefinition.class))
@@ -57,11 +58,9 @@ final class Outcomes {
 
     /** Returns the caller's expressions that read the outcome of the call. */
     private static List<String> readers(Located<CallActivity> call) {
-        List<String> targets = takenBack(call);
-        return call.diagram()
-                .all(FlowElement.class)
-                .flatMap(element -> Expressions.of(call.diagram(), element).stream())
-                .filter(text -> Expressions.read(text).variables().stream().anyMatch(targets::contains))
+        return takenBack(call).stream()
+                .flatMap(target -> call.diagram().readersOf(target).stream())
+                .map(Diagram.Reader::expression)
                 .toList();
     }
 
@@ -70,6 +69,7 @@ final class Outcomes {
         return Diagram.extensions(call.element(), CamundaOut.class)
                 .filter(out -> OUTCOME.equals(out.getCamundaSource()))
                 .map(CamundaOut::getCamundaTarget)
+                .filter(Objects::nonNull)
                 .toList();
     }
 

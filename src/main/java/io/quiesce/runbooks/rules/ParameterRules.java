@@ -9,13 +9,11 @@ import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
 final class ParameterRules {
@@ -38,15 +36,32 @@ final class ParameterRules {
     }
 
     static Stream<Breach> refusedValue(Contents contents) {
+        InputRule ofOne =
+                (diagram, input, value) -> input.refusal(value).or(() -> takenName(contents, input, value.strip()));
+        CommandRules commands = new CommandRules(contents);
         return Stream.of(
-                        refusedInputs(contents, (diagram, input, value) -> input.refusal(value)
-                                .or(() -> takenName(contents, input, value.strip()))),
-                        refusedTogether(contents, use -> use.step().check().refusal(constants(use))),
-                        refusedTogether(contents, ParameterRules::actAsRead),
-                        drainLimits(contents))
-                .flatMap(Function.identity())
-                .map(given -> given.where()
-                        .breach(Rule.REFUSED_VALUE, given.why() + ".", "Give it a value of the form that it needs."));
+                        refusedInputs(contents, ofOne).map(input -> refused(input.where(), input.why())),
+                        GivenInputs.in(contents).flatMap(given -> Stream.of(
+                                        expressionsInCall(given),
+                                        given.step().check().refusal(given.constants()).map(given::refused).stream(),
+                                        commands.breaches(given))
+                                .flatMap(Function.identity())),
+                        drainLimits(contents).map(input -> refused(input.where(), input.why())))
+                .flatMap(Function.identity());
+    }
+
+    static Breach refused(Located<?> where, String why) {
+        return where.breach(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
+    }
+
+    /** A step reads the inputs of a call as they are written, so the value of an expression would never reach it. */
+    private static Stream<Breach> expressionsInCall(GivenInputs given) {
+        return given.texts().entrySet().stream()
+                .filter(text -> given.isOfCall() && !Expressions.isPlain(text.getValue()))
+                .filter(text -> text.getKey().refusal(text.getValue()).isEmpty())
+                .map(text -> given.refused(
+                        "'%s' is '%s', but in a call it must be a fixed text, not a variable or an expression"
+                                .formatted(text.getKey().name(), text.getValue())));
     }
 
     /** Refuses a reserved name for a step's result. The result would be mistaken for Quiesce's own variable. */
@@ -56,15 +71,6 @@ final class ParameterRules {
         return input.kind() == InputKind.NAME && (isReserved || contents.isOfSteps(name))
                 ? Optional.of("'%s' is '%s', a name that Quiesce uses for itself".formatted(input.name(), name))
                 : Optional.empty();
-    }
-
-    /** Finds acts declared as reads. A read may run before the approval, and is resent when its answer is lost. */
-    private static Optional<String> actAsRead(StepTask use) {
-        if (use.step().input("acts").isEmpty() || "yes".equals(constants(use).get("acts"))) {
-            return Optional.empty();
-        }
-        return ShellWords.act(constants(use).getOrDefault("command", ""))
-                .map("'%s' changes something, and the task says that its command only reads"::formatted);
     }
 
     /** Finds drain limits outside the range that the start of a run also enforces. */
@@ -90,25 +96,6 @@ final class ParameterRules {
         }
     }
 
-    /** Finds values that are valid individually, but refused in combination. */
-    private static Stream<RefusedInput> refusedTogether(
-            Contents contents, Function<StepTask, Optional<String>> refusal) {
-        return contents.stepTasks()
-                .map(use -> refusal.apply(use).map(why -> new RefusedInput(use, why)))
-                .flatMap(Optional::stream);
-    }
-
-    /** Returns the task's inputs that are constants and valid. */
-    private static Map<String, String> constants(StepTask use) {
-        Map<String, String> constants = new TreeMap<>();
-        use.filledInputs().forEach((input, text) -> {
-            if (Expressions.isPlain(text) && input.refusal(text.strip()).isEmpty()) {
-                constants.put(input.name(), text.strip());
-            }
-        });
-        return constants;
-    }
-
     /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
     static Stream<Breach> unknownNodes(Contents contents) {
         return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
@@ -118,9 +105,9 @@ final class ParameterRules {
 
     /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */
     private static Optional<String> selectsNothing(Contents contents, Diagram diagram, StepInput input, String nodes) {
-        if (input.kind() != InputKind.NODES
-                || !Expressions.isPlain(nodes)
-                || input.refusal(nodes).isPresent()) {
+        boolean isSelection = input.kind() == InputKind.NODES
+                || (input.ofCall() && input.name().equals("nodes"));
+        if (!isSelection || !Expressions.isPlain(nodes) || input.refusal(nodes).isPresent()) {
             return Optional.empty();
         }
         if (nodes.strip().equals(NodeSelector.NODE)) {
@@ -140,21 +127,19 @@ final class ParameterRules {
     }
 
     /** A refused value: the element that supplies it, and the reason. */
-    private record RefusedInput(Located<?> where, String why) {
-        RefusedInput(StepTask use, String why) {
-            this(new Located<>(use.diagram(), use.task()), why);
-        }
-    }
+    private record RefusedInput(Located<?> where, String why) {}
 
-    /** Checks the texts that tasks give to their steps, and the fixed values that reach a step through a variable. */
+    /** Checks the texts that tasks and calls give to steps, and the fixed values that reach a step through a variable. */
     private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
         FixedValues values = new FixedValues(contents);
         Set<RefusedInput> refused = new LinkedHashSet<>();
+        GivenInputs.in(contents).forEach(given -> given.texts()
+                .forEach((input, text) -> refusal.of(given.where().diagram(), input, text)
+                        .ifPresent(why -> refused.add(new RefusedInput(given.where(), why)))));
         for (StepTask use : contents.stepTasks().toList()) {
-            use.filledInputs().forEach((input, text) -> refusal.of(use.diagram(), input, text)
-                    .ifPresent(why -> refused.add(new RefusedInput(use, why))));
+            Set<String> own = Variables.ownInputs(use.task());
             for (StepInput input : use.step().inputs()) {
-                if (!Variables.hasOwn(use.task(), input.name())) {
+                if (!input.ofCall() && !own.contains(input.name())) {
                     values.of(use.diagram(), input.name())
                             .forEach(given -> refusal.of(use.diagram(), input, given.value())
                                     .ifPresent(why -> refused.add(new RefusedInput(given.where(), why))));
@@ -165,7 +150,7 @@ final class ParameterRules {
     }
 
     /** The text of a parameter; none if it is a script, a list or a map. */
-    static Optional<String> text(CamundaInputParameter input) {
+    static Optional<String> text(ModelElementInstance input) {
         return input.getDomElement().getChildElements().isEmpty()
                 ? Optional.of(input.getTextContent())
                 : Optional.empty();

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
-/** One form of a deployment. */
-record ParsedForm(String file, String id, JsonNode schema) {
+/**
+ * One form of a deployment.
+ *
+ * @param fields its fields and texts, those in groups included
+ * @param answers the fields that it submits; Tasklist leaves disabled fields out
+ */
+record ParsedForm(String file, String id, List<JsonNode> fields, List<SubmittedField> answers) {
 
-    /** Its fields and texts, those in groups included. */
-    List<JsonNode> fields() {
-        return fieldsOf(schema).toList();
-    }
-
-    private static Stream<JsonNode> fieldsOf(JsonNode node) {
-        return StreamSupport.stream(node.path("components").spliterator(), false)
-                .flatMap(field -> Stream.concat(Stream.of(field), fieldsOf(field)));
+    static ParsedForm of(String file, String id, JsonNode schema) {
+        ParsedForm form = new ParsedForm(file, id, new ArrayList<>(), new ArrayList<>());
+        form.collect(schema, "", List.of());
+        return form;
     }
 
     /**
@@ -26,31 +26,33 @@ record ParsedForm(String file, String id, JsonNode schema) {
      *
      * @param variable the variable that receives the value
      * @param isPart whether the value is only a part of the variable, as within a group that has a path
+     * @param groups the groups around the field
      */
-    record SubmittedField(String variable, boolean isPart, JsonNode field) {}
+    record SubmittedField(String variable, boolean isPart, List<JsonNode> groups, JsonNode field) {}
 
-    /** Tasklist leaves disabled fields out. */
-    List<SubmittedField> answers() {
-        List<SubmittedField> answers = new ArrayList<>();
-        collectAnswers(schema, "", answers);
-        return answers;
-    }
-
-    private static void collectAnswers(JsonNode group, String path, List<SubmittedField> answers) {
+    /** @param outer the variable that the paths of the enclosing groups begin with; empty if they have none */
+    private void collect(JsonNode group, String outer, List<JsonNode> groups) {
         for (JsonNode field : group.path("components")) {
+            fields.add(field);
             String key = field.path("key").asText();
+
             // old buttons have a key too
             boolean isButton = field.path("type").asText().equals("button");
             if (!key.isEmpty() && !isButton && !field.path("disabled").asBoolean()) {
-                String[] steps = joined(path, key).split("\\.", 2);
-                answers.add(new SubmittedField(steps[0], steps.length > 1, field));
+                answers.add(
+                        new SubmittedField(variable(outer, key), !outer.isEmpty() || key.contains("."), groups, field));
             }
-            collectAnswers(field, joined(path, field.path("path").asText()), answers);
+            if (field.has("components")) {
+                collect(
+                        field,
+                        variable(outer, field.path("path").asText()),
+                        Stream.concat(groups.stream(), Stream.of(field)).toList());
+            }
         }
     }
 
-    private static String joined(String path, String name) {
-        return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
+    private static String variable(String outer, String path) {
+        return outer.isEmpty() ? path.split("\\.", 2)[0] : outer;
     }
 
     /** Returns the names of the variables that the form submits. */

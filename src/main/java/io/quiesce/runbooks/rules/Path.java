@@ -47,6 +47,11 @@ record Path(
         failed = Set.copyOf(failed);
     }
 
+    /** A measure of the work of copying or comparing the path. */
+    int size() {
+        return 1 + done.size() + undone.size() + known.size() + branches.size();
+    }
+
     boolean has(String fact) {
         return done.contains(fact) || passedUnpredictableElement();
     }
@@ -173,7 +178,8 @@ record Path(
         either.removeAll(gone);
         gone.removeIf(fact -> fact.startsWith(NOT_SEEN) && either.contains(fact.substring(NOT_SEEN.length())));
         Map<String, String> values = new HashMap<>(other.known);
-        values.putAll(known);
+        // which of two values holds depends on which branch was slower
+        known.forEach((name, value) -> values.merge(name, value, (one, same) -> one.equals(same) ? one : null));
         Set<ParallelBranch> shared = intersection(branches, other.branches);
         return new Path(either, gone, values, shared, failed, asked, answer);
     }

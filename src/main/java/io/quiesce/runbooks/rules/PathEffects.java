@@ -26,6 +26,9 @@ final class PathEffects {
     /** Holds in a run that makes no plan, and therefore has none to approve. */
     static final String NO_PLAN = "no plan";
 
+    /** Holds in a run that has neither a plan nor an approval. */
+    static final String NO_APPROVAL = "no approval";
+
     /** Holds once there is a plan to approve. */
     static final String SURVEYED = "surveyed";
 
@@ -61,9 +64,9 @@ final class PathEffects {
     }
 
     /** At the start of a run nothing is done, and nothing is owed. */
-    Path start(boolean makesPlan) {
+    Path start(boolean makesPlan, boolean hasApproval) {
         Path start = Path.START.with(settledBy(CLEAN_UP));
-        return makesPlan ? start : start.with(Set.of(NO_PLAN));
+        return makesPlan ? start : start.with(hasApproval ? Set.of(NO_PLAN) : Set.of(NO_PLAN, NO_APPROVAL));
     }
 
     private Set<String> settledBy(String bean) {
@@ -173,7 +176,7 @@ final class PathEffects {
     private Path afterDecision(DrawnQuestion question, String choice, Path before, Path after) {
         if (question.isApproval()) {
             // a rejection does not undo an earlier approval, or the work done under it
-            return choice.equals(DrawnQuestion.APPROVE) && before.has(SURVEYED)
+            return choice.equals(DrawnQuestion.APPROVE) && (before.has(SURVEYED) || before.has(NO_PLAN))
                     ? after.with(Set.of(Path.APPROVED))
                     : after;
         }

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.transcript.Question;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
@@ -68,6 +69,21 @@ final class ProcessRules {
         return contents.elements(UserTask.class).stream()
                 .filter(task -> ExtensionProperty.of(task.element(), "choices").isPresent())
                 .flatMap(ProcessRules::missingLocals);
+    }
+
+    static Stream<Breach> questionMisfit(Contents contents) {
+        return contents.elements(UserTask.class).stream()
+                .flatMap(task -> ExtensionProperty.filled(task.element(), Question.PROPERTY)
+                        .flatMap(declared -> Question.refusal(
+                                task.element().getId(),
+                                declared,
+                                DrawnQuestion.of(task.element()).choices()))
+                        .map(
+                                problem -> task.breach(
+                                        Rule.QUESTION_MISFIT,
+                                        problem,
+                                        "Set the property questionType to the question that the task asks, or to custom for a question of your own."))
+                        .stream());
     }
 
     private static Stream<Breach> missingLocals(Located<UserTask> task) {

@@ -7,14 +7,18 @@ import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
 
 /**
  * Parses the diagrams and forms of a deployment. An unreadable file is a breach; the others are still read.
@@ -27,23 +31,44 @@ final class ReadFiles {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<String, Diagram> diagrams = new TreeMap<>();
+    private final Map<String, Element> roots = new TreeMap<>();
     private final Map<String, ParsedForm> forms = new TreeMap<>();
     private final Map<String, String> notExecutable = new TreeMap<>();
     private final Map<String, String> unread = new TreeMap<>();
+    private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
+    private final WorkBudget budget;
     private final List<Breach> breaches = new ArrayList<>();
 
-    ReadFiles(Submission submission) {
+    ReadFiles(Submission submission, WorkBudget budget) {
+        this.budget = budget;
         submission.files().forEach((file, content) -> {
             read(file, content);
             if (breaches.stream().anyMatch(breach -> breach.file().equals(file))) {
                 unread.put(file, content.text());
             }
         });
+        diagrams.values().forEach(diagram -> diagram.all(CallActivity.class).forEach(call -> calls.computeIfAbsent(
+                        String.valueOf(call.getCalledElement()), any -> new ArrayList<>())
+                .add(new Located<>(diagram, call))));
     }
 
     /** The executable processes, by id. */
     Map<String, Diagram> diagrams() {
         return diagrams;
+    }
+
+    WorkBudget budget() {
+        return budget;
+    }
+
+    /** Returns the call activities that call a process. */
+    List<Located<CallActivity>> callsOf(String process) {
+        return calls.getOrDefault(process, List.of());
+    }
+
+    /** The root element of each readable diagram, by file name. */
+    Map<String, Element> roots() {
+        return roots;
     }
 
     /** The forms, by their own id. */
@@ -62,6 +87,7 @@ final class ReadFiles {
 
     /** Whether an unreadable file mentions this id, or is named after it. */
     boolean mayHold(String id) {
+        unread.values().forEach(text -> budget.spend(text.length() / 16));
         return unread.entrySet().stream()
                 .anyMatch(file -> stem(file.getKey()).equals(id) || Expressions.quotes(file.getValue(), id));
     }
@@ -102,10 +128,12 @@ final class ReadFiles {
             breaches.add(FileSentences.noDiagram(file, broken));
             return;
         }
-        model.getModelElementsByType(Process.class).forEach(process -> readProcess(file, process));
+        Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
+        roots.put(file, root);
+        model.getModelElementsByType(Process.class).forEach(process -> readProcess(file, process, root));
     }
 
-    private void readProcess(String file, Process process) {
+    private void readProcess(String file, Process process, Element root) {
         @Nullable String id = process.getId();
         @Nullable String executable = process.getAttributeValue("isExecutable");
         if ("false".equals(executable)) {
@@ -118,7 +146,11 @@ final class ReadFiles {
             breaches.add(
                     FileSentences.duplicateProcess(file, id, diagrams.get(id).file()));
         } else {
-            keep(file, new Diagram(file, process));
+            Element xml = Expressions.childrenOf(root).stream()
+                    .filter(child -> id.equals(child.getAttribute("id")))
+                    .findFirst()
+                    .orElse(root);
+            keep(file, new Diagram(file, process, xml, budget));
         }
     }
 
@@ -137,7 +169,7 @@ final class ReadFiles {
             if (id.isEmpty()) {
                 breaches.add(FileSentences.formWithoutId(file));
             } else {
-                forms.put(id, new ParsedForm(file, id, schema));
+                forms.put(id, ParsedForm.of(file, id, schema));
             }
         } catch (JsonProcessingException broken) {
             breaches.add(FileSentences.noForm(file, broken));

@@ -42,7 +42,9 @@ public record ReviewedException(String file, String element, String name, Rule r
     /** Returns the exceptions of a deployment, in the order of its diagrams. */
     public static List<ReviewedException> in(Submission submission) {
         return submission.files().values().stream().anyMatch(file -> mentionsException(file.text()))
-                ? in(new ReadFiles(submission).diagrams().values())
+                ? in(new ReadFiles(submission, WorkBudget.unlimited())
+                        .diagrams()
+                        .values())
                 : List.of();
     }
 
@@ -59,8 +61,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     }
 
     private static Stream<TextAnnotation> annotations(Diagram diagram) {
-        return diagram.process().getModelInstance().getModelElementsByType(TextAnnotation.class).stream()
-                .filter(annotation -> mentionsException(text(annotation)));
+        return diagram.artifacts(TextAnnotation.class).filter(annotation -> mentionsException(text(annotation)));
     }
 
     private static String text(TextAnnotation annotation) {
@@ -87,7 +88,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     }
 
     private static Stream<FlowElement> connected(Diagram diagram, TextAnnotation annotation) {
-        List<BaseElement> ends = diagram.process().getModelInstance().getModelElementsByType(Association.class).stream()
+        List<BaseElement> ends = diagram.artifacts(Association.class)
                 .filter(line -> annotation.equals(line.getSource()) || annotation.equals(line.getTarget()))
                 .flatMap(line -> Stream.of(line.getSource(), line.getTarget()))
                 .toList();

@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 /** The rules for deployments. Each has a paragraph in {@code docs/rules.md} under its id. */
 @SuppressWarnings("ImmutableEnumChecker")
 public enum Rule {
+    /** Checked before all other rules, by {@code SizeCheck}, {@link LimitRules} and {@link WorkBudget}. */
+    LIMIT_EXCEEDED(contents -> Stream.empty()),
     UNREADABLE_FILE(contents -> contents.read().breaches().stream()),
     TENANT_GIVEN(Contents::tenant),
     NO_RUNBOOK(CallRules::noRunbook),
@@ -18,7 +20,7 @@ public enum Rule {
     HISTORY_TIME_TO_LIVE(ProcessRules::historyTimeToLive),
     TEXT_TOO_LONG(Lengths::textTooLong),
     UNKNOWN_STEP(StepRules::unknownStep),
-    FOREIGN_CODE(contents -> contents.all().flatMap(StepRules::foreignCode)),
+    FOREIGN_CODE(MarkupRules::foreignCode),
     ASYNC_BEFORE(StepRules::asyncBefore),
     UNKNOWN_PARAMETER(contents -> contents.stepTasks().flatMap(ParameterRules::unknownParameter)),
     MISSING_PARAMETER(VariableRules::missingParameter),
@@ -33,6 +35,8 @@ public enum Rule {
     UNKNOWN_ERROR(ErrorRules::unknownError),
     ENDLESS_WAIT(contents -> contents.all().flatMap(WaitRules::endlessWait)),
     LEASE_NOT_FIRST(contents -> contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst)),
+    SECOND_ABORT_HANDLER(
+            contents -> contents.all().filter(ProcessRules::isRunbook).flatMap(AbortRules::secondHandler)),
     PLAN_NOT_APPROVED(Rule::byPaths),
     FORCE_NOT_CONFIRMED(Rule::byPaths),
     STEP_TOO_EARLY(Rule::byPaths),
@@ -42,6 +46,7 @@ public enum Rule {
     TOO_MANY_PATHS(Rule::byPaths),
     BROKEN_EXCEPTION(contents -> contents.all().flatMap(ReviewedException::broken)),
     DECISION_NOT_LOCAL(ProcessRules::decisionNotLocal),
+    QUESTION_MISFIT(ProcessRules::questionMisfit),
     MISSING_FORM(FormRules::missingForm),
     START_FORM_MISFIT(FormRules::startFormMisfit),
     FORM_REFERENCE(FormRules::formReference),

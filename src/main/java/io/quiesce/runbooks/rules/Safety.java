@@ -70,8 +70,9 @@ final class Safety {
 
     private List<Breach> check() {
         for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
-            follow(runbook);
-            if (!walk.followedEveryPath()) {
+            try {
+                follow(runbook);
+            } catch (WorkBudget.Exhausted exhausted) {
                 return List.of(SafetySentences.tooManyPaths(runbook));
             }
         }
@@ -87,7 +88,10 @@ final class Safety {
                 .flatMap(diagram -> contents.stepsOf(diagram).stream())
                 .toList();
         boolean makesPlan = steps.stream().map(StepTask::step).anyMatch(PathEffects::isSurvey);
-        List<Path> ends = walk.from(runbook, effects.start(makesPlan));
+        boolean hasApproval = contents.reachedFrom(runbook).stream()
+                .flatMap(diagram -> diagram.all(UserTask.class))
+                .anyMatch(task -> DrawnQuestion.of(task).isApproval());
+        List<Path> ends = walk.from(runbook, effects.start(makesPlan, hasApproval));
         for (StepTask use : steps) {
             Collection<String> owed = use.step().order().owes();
             if (!owed.isEmpty()
@@ -121,8 +125,10 @@ final class Safety {
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
         StepOrder order = step.order();
-        boolean needsApproval = isActOfEditor(task) ? !path.has(PathEffects.NO_PLAN) : order.plan();
-        if (needsApproval && !path.has(Path.APPROVED)) {
+        boolean mayRun = isChangeOfEditor(task, step)
+                ? path.has(Path.APPROVED) || path.has(PathEffects.NO_APPROVAL)
+                : !order.plan() || (path.has(Path.APPROVED) && path.has(PathEffects.SURVEYED));
+        if (!mayRun) {
             breaches.add(SafetySentences.notApproved(diagram, task));
         }
         if (order.force().isPresent()
@@ -137,10 +143,13 @@ final class Safety {
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
     }
 
-    /** Whether the task runs a command of the editor's own that changes something on the hosts. */
-    private static boolean isActOfEditor(ServiceTask task) {
+    /** Whether the task may run a command of the editor's own that changes something. An expression may say yes. */
+    private static boolean isChangeOfEditor(ServiceTask task, StepDescription step) {
+        if (step.input("acts").isEmpty()) {
+            return step.sendsCommand() && step.destructive();
+        }
         CamundaInputParameter acts = Diagram.inputs(task).get("acts");
-        return acts != null && acts.getTextContent().strip().equals("yes");
+        return acts != null && !Set.of("", "no").contains(acts.getTextContent().strip());
     }
 
     private void checkQuestion(Diagram diagram, UserTask task, Path path) {

@@ -52,7 +52,8 @@ final class SafetySentences {
         return runbook.breach(
                 Rule.TOO_MANY_PATHS,
                 runbook.process(),
-                "There are too many paths to follow, so the order of its steps was not checked to the end.",
+                "Following its paths exceeds the limit of %s units of work, so the order of its steps was not checked to the end."
+                        .formatted(LimitRules.number(WorkBudget.MAX_UNITS)),
                 "Deploy it without other runbooks, let its gateways read fewer variables, or split it.");
     }
 

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules;
 
 /** The kinds of text that go into database columns, either at deployment or when a run reaches the element. */
-enum StoredTextKind {
+public enum StoredTextKind {
     FILE_NAME("name of the file", 255),
     NAMESPACE("target namespace of the file", 255),
     PROCESS_ID("id", 255),
@@ -15,6 +15,7 @@ enum StoredTextKind {
     CHOICE("name of a choice", 64),
     EVENT_NAME("name of the message or signal", 255),
     TIMER("time", 245),
+    BUSINESS_KEY("business key", 255),
     VARIABLE_NAME("name of a variable", 255),
     VALUE("value of a variable", 4000),
     FORM_ID("id", 255);
@@ -32,7 +33,7 @@ enum StoredTextKind {
     }
 
     /** In characters. */
-    int longest() {
+    public int longest() {
         return longest;
     }
 }

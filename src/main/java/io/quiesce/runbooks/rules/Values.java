@@ -13,18 +13,22 @@ import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the known variable values of a {@link Path} through parameters, calls and end events. */
 final class Values {
 
+    private final Contents contents;
     private final LiveVariables live;
     private final Map<String, Condition> conditions = new HashMap<>();
     private final Map<SequenceFlow, Optional<Condition>> ofFlows = new HashMap<>();
     private final Map<SubProcess, Set<String>> setWithin = new HashMap<>();
+    private final Map<FlowNode, Set<String>> setAfter = new HashMap<>();
     private final Map<FlowNode, Parameters> parameters = new HashMap<>();
 
-    Values(LiveVariables live) {
+    Values(Contents contents, LiveVariables live) {
+        this.contents = contents;
         this.live = live;
     }
 
@@ -33,11 +37,15 @@ final class Values {
 
         static Parameters of(FlowNode element) {
             Map<String, String> inputs = new HashMap<>();
-            Diagram.inputs(element).forEach((name, input) -> inputs.put(name, input.getTextContent()));
+            Diagram.inputs(element).forEach((name, input) -> inputs.put(name, text(input)));
             Map<String, String> outputs = new HashMap<>();
             Diagram.outputs(element)
-                    .forEach(output -> outputs.put(String.valueOf(output.getCamundaName()), output.getTextContent()));
+                    .forEach(output -> outputs.put(String.valueOf(output.getCamundaName()), text(output)));
             return new Parameters(inputs, outputs);
+        }
+
+        private static String text(ModelElementInstance parameter) {
+            return ParameterRules.text(parameter).orElse("").strip();
         }
     }
 
@@ -55,8 +63,9 @@ final class Values {
         if (text == null) {
             return Optional.empty();
         }
+        // the engine makes null of an empty parameter
         return Expressions.isPlain(text)
-                ? Optional.of(text.strip())
+                ? Optional.of(text).filter(plain -> !plain.isEmpty() && plain.equals(plain.strip()))
                 : conditions.computeIfAbsent(text.strip(), Condition::of).value(path.known());
     }
 
@@ -102,14 +111,31 @@ final class Values {
     }
 
     private Set<String> setWithin(Diagram diagram, SubProcess scope) {
-        return setWithin.computeIfAbsent(scope, any -> diagram.all(FlowNode.class)
-                .filter(node -> diagram.scopesAround(node).contains(scope))
-                .flatMap(node -> live.writtenBy(diagram, node).stream())
+        return setWithin.computeIfAbsent(scope, any -> diagram.within(scope, FlowNode.class)
+                .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
                 .collect(Collectors.toSet()));
     }
 
+    /** Returns the path on a parallel branch. Another branch may overwrite an editor's variable at any time. */
+    Path pathAtFork(Diagram diagram, FlowNode fork, Path path) {
+        return path.known().isEmpty()
+                ? path
+                : path.forgetting(setAfter.computeIfAbsent(fork, any -> findSetAfter(diagram, fork)));
+    }
+
+    /** Leaves out the results of steps, which change together with the facts of a path. */
+    private Set<String> findSetAfter(Diagram diagram, FlowNode fork) {
+        return diagram.reachableFrom(fork).stream()
+                .flatMap(node -> diagram.within(node, FlowNode.class))
+                .flatMap(node -> live.mayBeWrittenBy(diagram, node).stream())
+                .distinct()
+                .filter(variable -> !contents.isOfSteps(variable))
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the path at the start of a called process. */
-    Path pathIntoCall(CallActivity call, Path path) {
+    Path pathIntoCall(CallActivity call, Path before) {
+        Path path = pathInside(call, before);
         Map<String, String> known = new HashMap<>();
         Diagram.extensions(call, CamundaIn.class).forEach(in -> {
             if (in.getCamundaVariables() != null) {
@@ -132,13 +158,17 @@ final class Values {
     /** Returns the path after a call, given the path at the end of the called process. */
     Path pathAfterCall(CallActivity call, Path before, Path atEnd) {
         Map<String, String> known = new HashMap<>(before.known());
-        Diagram.extensions(call, CamundaOut.class)
-                .filter(out -> out.getCamundaTarget() != null)
-                .forEach(out -> {
-                    known.remove(out.getCamundaTarget());
-                    source(out.getCamundaSource(), out.getCamundaSourceExpression(), atEnd)
-                            .ifPresent(value -> known.put(out.getCamundaTarget(), value));
-                });
+        for (CamundaOut out : Diagram.extensions(call, CamundaOut.class).toList()) {
+            String target = out.getCamundaTarget();
+            if (out.getCamundaVariables() != null) {
+                known.clear();
+            } else if (target != null) {
+                known.remove(target);
+                source(out.getCamundaSource(), out.getCamundaSourceExpression(), atEnd)
+                        .filter(any -> !out.getCamundaLocal())
+                        .ifPresent(value -> known.put(target, value));
+            }
+        }
         return leave(call, before, knowingOnly(known, atEnd));
     }
 

@@ -13,14 +13,14 @@ final class VariableRules {
 
     static Stream<Breach> undefinedVariable(Contents contents) {
         List<Breach> breaches = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
-        for (Located<CallActivity> call : contents.elements(CallActivity.class)) {
-            contents.called(call.element()).ifPresent(called -> breaches.addAll(neverSet(contents, call, called)));
+        for (Diagram called : contents.all().toList()) {
+            Variables variables = new Variables(contents, called);
+            contents.callsOf(called).forEach(call -> breaches.addAll(neverSet(variables, call, called)));
         }
         return breaches.stream();
     }
 
-    private static List<Breach> neverSet(Contents contents, Located<CallActivity> call, Diagram called) {
-        Variables variables = new Variables(contents, called);
+    private static List<Breach> neverSet(Variables variables, Located<CallActivity> call, Diagram called) {
         return Variables.takenBack(call.element())
                 .filter(name -> !variables.isKnownAtEnd(name, call.element()))
                 .map(name -> call.breach(
@@ -40,10 +40,11 @@ final class VariableRules {
         for (Diagram diagram : contents.diagrams().values()) {
             if (contents.reached().contains(diagram.id())) {
                 Variables variables = new Variables(contents, diagram);
-                List<Located<CallActivity>> calls = contents.callsOf(diagram);
+
                 variables.fromOutside().stream()
                         .filter(use -> use.rule() == rule)
-                        .forEach(use -> breaches(diagram, variables, calls, use).forEach(breaches::add));
+                        .forEach(use -> breaches(diagram, variables, contents.callsOf(diagram), use)
+                                .forEach(breaches::add));
             }
         }
         return breaches;

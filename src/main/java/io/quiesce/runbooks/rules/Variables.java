@@ -11,10 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ErrorEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.EscalationEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -91,10 +94,21 @@ final class Variables {
         } else if (element instanceof EndEvent end && diagram.ends().noneMatch(end::equals)) {
             ExtensionProperty.of(end, "sets").ifPresent(sets -> set(diagram.scopesAround(end), Outcomes.variable(end)));
         }
-        element.getChildElementsByType(ErrorEventDefinition.class)
-                .forEach(error -> Stream.of(error.getCamundaErrorCodeVariable(), error.getCamundaErrorMessageVariable())
-                        .filter(name -> name != null)
-                        .forEach(name -> set(diagram.scopesAround(element), name)));
+        ofCaughtEvent(element).forEach(name -> set(diagram.scopesAround(element), name));
+    }
+
+    /** Returns the variables in which an event keeps the error or the escalation that it catches. */
+    static Stream<String> ofCaughtEvent(FlowElement element) {
+        if (!(element instanceof CatchEvent event)) {
+            return Stream.empty();
+        }
+        Stream<String> ofErrors = Diagram.definitions(event, ErrorEventDefinition.class)
+                .flatMap(error ->
+                        Stream.of(error.getCamundaErrorCodeVariable(), error.getCamundaErrorMessageVariable()));
+        Stream<String> ofEscalations = Diagram.definitions(event, EscalationEventDefinition.class)
+                .map(escalation ->
+                        escalation.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "escalationCodeVariable"));
+        return Stream.concat(ofErrors, ofEscalations).filter(name -> name != null);
     }
 
     /** A variable is set in the nearest scope that declares it, or else in the process. */
@@ -185,8 +199,9 @@ final class Variables {
             before.removeAll(Diagram.inputs(element).keySet());
         }
         Diagram.inputs(element).forEach((input, parameter) -> {
-            boolean handedOn =
-                    element instanceof ServiceTask task && requiredInputs(task).contains(input) && !hasOwn(task, input);
+            boolean handedOn = element instanceof ServiceTask task
+                    && requiredInputs(task).contains(input)
+                    && !ownInputs(task).contains(input);
             if (!handedOn) {
                 names(parameter.getTextContent())
                         .filter(name -> !before.contains(name) && !isKnown(diagram.scopesAround(element), name))
@@ -203,8 +218,8 @@ final class Variables {
 
     private Stream<Use> needed(ServiceTask task) {
         return requiredInputs(task).stream()
-                .filter(name ->
-                        isEmptyInput(task, name) || (!hasOwn(task, name) && !isKnown(diagram.scopesAround(task), name)))
+                .filter(name -> isEmptyInput(task, name)
+                        || (!ownInputs(task).contains(name) && !isKnown(diagram.scopesAround(task), name)))
                 .map(name -> new Use(Rule.MISSING_PARAMETER, task, name));
     }
 
@@ -214,11 +229,12 @@ final class Variables {
         return inputs.stream().filter(StepInput::required).map(StepInput::name).toList();
     }
 
-    /** Whether the task sets the input itself, rather than passing on the variable of the same name. */
-    static boolean hasOwn(ServiceTask task, String name) {
-        CamundaInputParameter input = Diagram.inputs(task).get(name);
-        return input != null
-                && !("${" + name + "}").equals(input.getTextContent().strip());
+    /** Returns the inputs that the task sets itself, rather than passing on the variable of the same name. */
+    static Set<String> ownInputs(ServiceTask task) {
+        Map<String, CamundaInputParameter> inputs = Diagram.inputs(task);
+        inputs.entrySet().removeIf(input -> ("${" + input.getKey() + "}")
+                .equals(input.getValue().getTextContent().strip()));
+        return inputs.keySet();
     }
 
     private static boolean isEmptyInput(ServiceTask task, String name) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
@@ -42,19 +43,19 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  */
 final class Walk {
 
-    /** Beyond this limit the walk gives up, and {@link Safety} refuses the runbook. */
-    private static final int MOST_STEPS = 200_000;
+    /** Passing an element copies its path about this many times. */
+    private static final int PASSING = 8;
 
     private final Contents contents;
     private final LiveVariables live;
     private final PathEffects effects;
     private final Values values;
     private final PathWatcher watcher;
-    private final List<Breach> broken;
+    private final Set<List<String>> broken;
     private final Map<FlowNode, Optional<Raised>> raised = new HashMap<>();
     private final Map<ScopeEntry, ScopeExits> walkedScopes = new HashMap<>();
     private final Map<FlowNode, Diagram> standstills = new LinkedHashMap<>();
-    private int steps;
+
     private boolean callsItself;
 
     /** A callback for each element where a run does something, called for each path that reaches it. */
@@ -65,26 +66,25 @@ final class Walk {
 
     /** @param broken the breaches after whose elements the state of a run is unknown */
     Walk(Contents contents, PathEffects effects, PathWatcher watcher, List<Breach> broken) {
-        this.broken = broken;
+        this.broken = broken.stream().map(Breach::place).collect(Collectors.toSet());
         this.contents = contents;
         this.effects = effects;
         this.watcher = watcher;
         this.live = new LiveVariables(contents);
-        this.values = new Values(live);
+        this.values = new Values(contents, live);
     }
 
     Values values() {
         return values;
     }
 
-    /** Whether every path was followed to its end. */
-    boolean followedEveryPath() {
-        return steps < MOST_STEPS;
-    }
-
     /** Returns the joins that wait forever, because a run cannot arrive on all of their incoming flows. */
     Map<FlowNode, Diagram> standstills() {
         return callsItself ? Map.of() : standstills;
+    }
+
+    private void charge(Path path, long times) {
+        contents.budget().spend(times * path.size());
     }
 
     private Optional<Raised> raisedAt(FlowNode event) {
@@ -143,7 +143,7 @@ final class Walk {
         private final List<SubProcess> handlers;
         private final Map<FlowNode, List<Path>> arrivals = new HashMap<>();
         private final Map<FlowNode, Map<String, List<Path>>> joins = new LinkedHashMap<>();
-        private final Map<FlowNode, Integer> joinedHashes = new HashMap<>();
+        private final Set<FlowNode> changedJoins = new LinkedHashSet<>();
         private final Deque<Map.Entry<FlowNode, Path>> open = new ArrayDeque<>();
         private final Map<String, Set<ParallelBranch>> forks = new HashMap<>();
         private boolean mayFork;
@@ -160,24 +160,21 @@ final class Walk {
         }
 
         ScopeExits walk(Path entry) {
-            boolean isHandler = scope instanceof SubProcess inner && inner.triggeredByEvent();
-            diagram.in(scope, StartEvent.class)
-                    .filter(start -> isHandler || start.getEventDefinitions().isEmpty())
-                    .forEach(start -> arrive(start, entry));
+            diagram.in(scope, StartEvent.class).forEach(start -> arrive(start, entry));
             do {
-                while (!open.isEmpty() && followedEveryPath()) {
-                    steps++;
+                while (!open.isEmpty()) {
                     Map.Entry<FlowNode, Path> next = open.pop();
                     pass(next.getKey(), next.getValue());
                 }
-            } while (followedEveryPath() && join());
+            } while (join());
             noteStandstills();
             return exits();
         }
 
         private void noteStandstills() {
-            if (followedEveryPath() && !mayFork) {
+            if (!mayFork) {
                 joins.forEach((join, arrived) -> {
+                    contents.budget().spend((long) arrived.size() * arrived.size());
                     if (arrived.size() < diagram.flowsTo(join) || !Branches.meet(arrived.values())) {
                         standstills.put(join, diagram);
                     }
@@ -188,7 +185,7 @@ final class Walk {
         private ScopeExits exits() {
             Optional<Path> anytime = waits.isEmpty() ? Optional.empty() : Optional.of(Path.common(waits));
             List<Path> ends = new ArrayList<>(terminated);
-            ends.addAll(Branches.finishedPaths(ended, forks));
+            ends.addAll(Branches.finishedPaths(ended, forks, contents.budget()));
             anytime.ifPresent(path -> handlers.stream()
                     .filter(handler -> mayBeginAnytime(startOf(handler)))
                     .forEach(handler -> handle(handler, path.without(Set.of(PathEffects.NOTHING_IN_FLIGHT)), ends)));
@@ -222,13 +219,17 @@ final class Walk {
             Path here = path.keeping(live.at(diagram, node));
             if (node instanceof ParallelGateway && diagram.flowsTo(node) > 1) {
                 Map<String, List<Path>> byFlow = joins.computeIfAbsent(node, any -> new LinkedHashMap<>());
-                addUnlessCovered(byFlow.computeIfAbsent(flow, any -> new ArrayList<>()), here);
+                if (addUnlessCovered(byFlow.computeIfAbsent(flow, any -> new ArrayList<>()), here)
+                        && byFlow.size() == diagram.flowsTo(node)) {
+                    changedJoins.add(node);
+                }
             } else if (addUnlessCovered(arrivals.computeIfAbsent(node, any -> new ArrayList<>()), here)) {
                 open.push(Map.entry(node, here));
             }
         }
 
         private boolean addUnlessCovered(List<Path> paths, Path path) {
+            charge(path, PASSING + paths.size());
             if (paths.stream().anyMatch(one -> one.covers(path))) {
                 return false;
             }
@@ -238,29 +239,25 @@ final class Walk {
 
         /** Continues past each join that all branches have reached. Returns whether any join had new paths. */
         private boolean join() {
-            boolean any = false;
-            for (Map.Entry<FlowNode, Map<String, List<Path>>> join : joins.entrySet()) {
-                Map<String, List<Path>> arrived = join.getValue();
-                int hash = arrived.hashCode();
-                if (arrived.size() == diagram.flowsTo(join.getKey())
-                        && !Integer.valueOf(hash).equals(joinedHashes.put(join.getKey(), hash))) {
-                    any = true;
-                    joined(List.copyOf(arrived.values())).forEach(path -> fork(join.getKey(), path));
-                }
+            List<FlowNode> changed = List.copyOf(changedJoins);
+            changedJoins.clear();
+            for (FlowNode join : changed) {
+                joined(List.copyOf(joins.getOrDefault(join, Map.of()).values())).forEach(path -> fork(join, path));
             }
-            return any;
+            return !changed.isEmpty();
         }
 
         private boolean isBroken(FlowElement element) {
-            return broken.stream().anyMatch(breach -> breach.isAt(diagram.file(), element.getId()));
+            return broken.contains(List.of(diagram.file(), element.getId()));
         }
 
         /** Every path of one branch may meet every path of another. */
-        private static List<Path> joined(List<List<Path>> branches) {
+        private List<Path> joined(List<List<Path>> branches) {
             List<Path> all = branches.get(0);
             for (List<Path> other : branches.subList(1, branches.size())) {
                 Set<Path> pairs = new LinkedHashSet<>();
                 for (Path path : all) {
+                    charge(path, (long) PASSING * other.size());
                     other.forEach(beside -> pairs.add(path.joined(beside)));
                 }
                 all = List.copyOf(pairs);
@@ -433,7 +430,7 @@ final class Walk {
                 Optional<Condition> condition = values.condition(flow);
                 Optional<String> value = condition.isEmpty()
                         ? Optional.of("true")
-                        : condition.get().value(remaining.known());
+                        : condition.get().truth(remaining.known());
                 if (value.isEmpty()) {
                     take(flow, remaining.knowing(condition.orElseThrow().impliedValues(true)));
                     remaining = remaining.knowing(condition.orElseThrow().impliedValues(false));
@@ -461,13 +458,14 @@ final class Walk {
                     && flows.size() > 1
                     && flows.stream().allMatch(flow -> values.condition(flow).isEmpty());
             mayFork |= !isSure && flows.size() > 1;
-            Path forked = isSure ? effects.afterFork(diagram, node, path) : path;
+            Path onward = flows.size() > 1 ? values.pathAtFork(diagram, node, path) : path;
+            Path forked = isSure ? effects.afterFork(diagram, node, onward) : onward;
             for (SequenceFlow flow : flows) {
                 ParallelBranch branch = new ParallelBranch(node.getId(), flow.getId());
                 if (isSure) {
                     forks.computeIfAbsent(node.getId(), any -> new HashSet<>()).add(branch);
                 }
-                arrive(flow.getTarget(), isSure ? forked.forked(branch) : path, flow.getId());
+                arrive(flow.getTarget(), isSure ? forked.forked(branch) : forked, flow.getId());
             }
             // an element without a successor acts as an end, and a link continues without a flow
             if (diagram.after(node).isEmpty()) {

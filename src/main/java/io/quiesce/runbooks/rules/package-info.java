@@ -3,7 +3,7 @@
  *
  * <p>A rule is a pure function. It compares the files of a deployment with the catalogue of steps and with the
  * inventory, and returns each {@link Breach} with a remedy. {@code docs/rules.md} has a paragraph for each
- * {@link Rule}. The package knows {@code inventory}, the catalogue in {@code work}, and the engine's parsers of
+ * {@link Rule}. The package knows {@code inventory}, command lines, the catalogue in {@code work}, and the engine's parsers of
  * diagrams, expressions and times.
  *
  * <ul>
@@ -16,7 +16,7 @@
  *   <li>The drawing has to show what ends a wait. So {@link WaitRules} accepts a loop that goes on only while a step
  *       asks for it. A loop that goes on by default needs a limit beside it.
  *   <li>Camunda Modeler waits five seconds for the answer to a deployment. {@code RunbookRulesBench} holds the
- *       check of one runbook below 300 ms.
+ *       check of one runbook below 300 ms, and {@link WorkBudget} ends the check of any deployment.
  * </ul>
  */
 @NullMarked

@@ -32,4 +32,18 @@ class ConditionTest {
         assertThat(Condition.of("${a == 'x'}").impliedValues(false)).isEmpty();
         assertThat(Condition.of("${b}").impliedValues(false)).isEqualTo(Map.of("b", "false"));
     }
+
+    @Test
+    void hasNoValueWhereTheEngineWouldConvertOne() {
+        assertThat(Condition.of("${flag == true}").value(Map.of("flag", "True")))
+                .isEmpty();
+        assertThat(Condition.of("${flag == false}").value(Map.of("flag", "no"))).isEmpty();
+        assertThat(Condition.of("${!flag}").value(Map.of("flag", "TRUE"))).isEmpty();
+        assertThat(Condition.of("${flag and true}").value(Map.of("flag", "True")))
+                .isEmpty();
+        assertThat(Condition.of("${count == 1}").value(Map.of("count", "01"))).isEmpty();
+        assertThat(Condition.of("${name == null}").value(Map.of("name", "null")))
+                .isEmpty();
+        assertThat(Condition.of("${flag == true}").impliedValues(true)).isEmpty();
+    }
 }

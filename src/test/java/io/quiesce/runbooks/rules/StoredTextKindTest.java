@@ -54,6 +54,7 @@ class StoredTextKindTest {
             case DOCUMENTATION -> List.of("description_");
             case PERSON -> List.of("assignee_", "user_id_");
             case GROUP -> List.of("act_ru_identitylink.group_id_", "act_hi_identitylink.group_id_");
+            case BUSINESS_KEY -> List.of("business_key_");
             case CHOICE -> List.of("choice");
             case EVENT_NAME -> List.of("event_name_");
             case TIMER -> List.of("job_configuration_", "job_def_configuration_");

@@ -1,0 +1,37 @@
+package io.quiesce.runbooks.sandbox;
+
+import javax.script.ScriptEngine;
+import javax.script.ScriptEngineManager;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.scripting.engine.DefaultScriptEngineResolver;
+import org.springframework.stereotype.Component;
+
+/** Replaces or disables each part of the engine through which a deployed file could run code. */
+@Component
+final class SandboxPlugin extends AbstractProcessEnginePlugin {
+
+    @Override
+    public void preInit(ProcessEngineConfigurationImpl engine) {
+        engine.setExpressionManager(new ReadOnlyExpressions());
+        engine.setBpmnParseFactory(RestrictedParse::new);
+        engine.setScriptEngineResolver(new NoScriptEngines());
+        engine.setDmnEnabled(false);
+        engine.setCmmnEnabled(false);
+    }
+
+    /** The engine bundles JUEL and FEEL as script languages, and its JUEL scripts may call any method. */
+    private static final class NoScriptEngines extends DefaultScriptEngineResolver {
+
+        NoScriptEngines() {
+            super(new ScriptEngineManager());
+        }
+
+        @Override
+        public ScriptEngine getScriptEngine(String language, boolean resolveFromCache) {
+            throw new ProcessEngineException(
+                    "Scripts are disabled, so the '%s' script cannot run.".formatted(language));
+        }
+    }
+}
