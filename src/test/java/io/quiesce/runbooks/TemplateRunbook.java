@@ -23,7 +23,18 @@ final class TemplateRunbook {
         choose(diagram, "Task_TellUsers", "notifyPeople", "Text", "{{cluster}} goes off soon");
         choose(diagram, "Task_AskForUsers", "askPerson", "Question", "Have all users of ${cluster} logged out?");
         String count = "who | wc -l";
-        choose(diagram, "Task_Count", "runCommand", "Nodes", "all", "Command", count, "Keep the answer as", "users");
+        choose(
+                diagram,
+                "Task_Count",
+                "runCommand",
+                "Nodes",
+                "all",
+                "Command",
+                count,
+                "Does it change something?",
+                "no",
+                "Keep the answer as",
+                "users");
         choose(diagram, "Task_ResolveCount", "resolveFailure");
         choose(diagram, "Task_DecideOnUsers", "decideOnLongDrain", "What does it cost?", "Users lose what they type.");
         choose(diagram, "Task_ConfirmForce", "confirmForce");
