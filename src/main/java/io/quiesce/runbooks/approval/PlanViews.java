@@ -55,7 +55,8 @@ public final class PlanViews {
                 lease.map(Lease::reason).orElse(""),
                 lease.map(Lease::person).orElse(""),
                 "",
-                null,
+                "An earlier release made this plan. It omits the diagram's waits and read-only commands, and may list"
+                        + " its changes out of order.",
                 null,
                 steps,
                 Stream.of(findings).sorted().map(ShownFinding::of).toList(),
