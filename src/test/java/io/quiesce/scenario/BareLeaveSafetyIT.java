@@ -262,6 +262,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         awaitUntil(() -> answers("vb-1"));
 
         run.approve();
+        run.resolveFailure("vb-1 has rebooted", "retry");
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("has become the master");
         run.decide("operator", "Task_ResolveFailure", "skip");
 
