@@ -9,6 +9,7 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.plan.StepKind;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
@@ -129,6 +130,18 @@ class ApprovalGuardIT {
                         tuple("drawn timeout 60 systemctl stop database", RowStatus.RAN),
                         tuple("drawn between", RowStatus.RAN),
                         tuple("drawn timeout 60 systemctl stop database", RowStatus.TO_COME));
+    }
+
+    @Test
+    void aPhaseWithAShippedIdIsComparedWithTheOneInTheJar() {
+        Drawing phase = new Drawing("stop-applications").read("drawn look");
+
+        run.start(runbook().survey().approval().call("stop-applications", "nodes", "all"), phase);
+
+        run.awaitTask(APPROVE);
+        assertThat(run.plan())
+                .extracting(DrawnRow::kind, DrawnRow::mark)
+                .containsExactly(tuple(StepKind.change, RowMark.REMOVED), tuple(StepKind.read, RowMark.ADDED));
     }
 
     @Test
