@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -142,8 +143,16 @@ final class DrawnPlanner {
 
     private static String lines(List<Application> applications, Function<Application, String> line) {
         return applications.stream()
-                .map(application -> "%s (%s)".formatted(application.name(), line.apply(application)))
+                .map(application ->
+                        "%s%s (%s)".formatted(application.name(), nodesOf(application), line.apply(application)))
                 .collect(Collectors.joining(", "));
+    }
+
+    private static String nodesOf(Application application) {
+        return application
+                .nodes()
+                .map(nodes -> " on " + String.join(", ", new TreeSet<>(nodes)))
+                .orElse("");
     }
 
     private void addCommand(DrawnAct act, String what, @Nullable PlannedPower power) {

@@ -16,6 +16,8 @@ import io.quiesce.runbooks.rules.Placement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -192,6 +194,19 @@ class DrawnPlanTest {
                         "halt what runs of: db (db halt)", "start the applications that an earlier run has halted");
     }
 
+    @Test
+    void namesTheNodesOfAnApplicationThatMayRunOnSomeOnly() {
+        Application db =
+                new Application("db", "up", "halt", "start", Optional.of(Set.of("n2", "n1")), Optional.empty());
+        Cluster cluster = new Cluster("c", TEST_OVS.stack(), TEST_OVS.nodes(), List.of(), List.of(db));
+        DrawnAct halt = PlanFixtures.act("Halt", "haltApplications", Map.of("nodes", "all"));
+
+        assertThat(DrawnPlanner.plan(List.of(halt), PlanFixtures.whole(cluster), Map.of())
+                        .rows())
+                .extracting(DrawnRow::what)
+                .containsExactly("db on n1, n2 (up)", "halt what runs of: db on n1, n2 (halt)");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "runCommand, command, look || true",
@@ -202,6 +217,8 @@ class DrawnPlanTest {
         "runCommand, acts, yes",
         "runCommand, after, check",
         "sampleCommand, left, lines",
+        "sampleCommand, ask, every",
+        "sampleCommand, errorOutput, harmless",
         "sampleCommand, nodes, n1"
     })
     void everyInputShowsInThePlanAndInItsFingerprint(String bean, String input, String value) {
