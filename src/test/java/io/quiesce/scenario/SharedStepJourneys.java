@@ -35,8 +35,8 @@ final class SharedStepJourneys {
                     CEPH,
                     List.of(
                             aborted("ceph-stop-host", OSD_HOST, "End_StopAborted"),
-                            abandoned("ceph-stop-host", CLIENT, "End_StopAbandoned", "ce-c1", "service-will-not-stop"),
-                            done("ceph-stop-host", OSD_HOST, "End_HostIsOff", mend("ce-c1", "service-will-not-stop")),
+                            abandoned("ceph-stop-host", CLIENT, "End_StopAbandoned", "ce-c1", "ignores-shutdown"),
+                            done("ceph-stop-host", OSD_HOST, "End_HostIsOff", mend("ce-c1", "ignores-shutdown")),
                             aborted("ceph-start-host", OSD_HOST, "End_StartAborted"),
                             abandoned("ceph-start-host", OSD_HOST, "End_StartAbandoned", "ce-4", "bmc-dead"),
                             done("ceph-start-host", OSD_HOST, "End_HostIsBack", mend("ce-4", "bmc-dead")),
