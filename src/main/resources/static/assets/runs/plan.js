@@ -182,6 +182,6 @@ function drawnStep({ name, purpose, command, when, repeats, parallel, after, set
     remark('After:', after),
     settings.length > 0 ? element('p', { class: 'plan-quiet', text: settings.join('; ') }) : null,
     mark === 'removed' ? remark('Not run.', 'The shipped runbook has this step here.') : null,
-    shipped ? element('div', { class: 'plan-shipped' }, 'Before the edit:', element('pre', { text: shipped })) : null,
+    shipped ? element('pre', { class: 'plan-shipped', text: shipped }) : null,
   ];
 }
