@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /** Tells which question a user task asks: the one that it declares, or else what {@link UndeclaredQuestion} finds. */
 final class AskedQuestion {
 
-    static final Question APPROVE_PLAN = Question.APPROVE_PLAN;
-
     private static final String FORM = "quiesceForm";
     private static final String CHOICES = "quiesceChoices";
 
