@@ -34,6 +34,7 @@
     <!-- newer than what Spring Boot brings, since those have published faults -->
     <tomcat.version>10.1.63</tomcat.version>
     <jackson-bom.version>2.21.10</jackson-bom.version>
+    <jackson-modules.version>2.21.9</jackson-modules.version>
     <postgresql.version>42.7.13</postgresql.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <logback.version>1.5.36</logback.version>
@@ -59,6 +60,22 @@
         <version>${camunda.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- the modules that could not be fetched in the version of Jackson's BOM -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+        <artifactId>jackson-jakarta-rs-json-provider</artifactId>
+        <version>${jackson-modules.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.jakarta.rs</groupId>
+        <artifactId>jackson-jakarta-rs-base</artifactId>
+        <version>${jackson-modules.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-toml</artifactId>
+        <version>${jackson-modules.version}</version>
       </dependency>
       <!-- upper bounds: what the newest of several dependents asks for -->
       <dependency>
