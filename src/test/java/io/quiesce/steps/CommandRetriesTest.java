@@ -52,6 +52,7 @@ class CommandRetriesTest {
         do {
             round = commands.next(assignment, Duration.ofHours(++hours));
         } while (round.again().isPresent());
+        commands.runner(nodes, work).forgetActs();
         return round;
     }
 
@@ -99,6 +100,17 @@ class CommandRetriesTest {
         assertThat(again.unclear()).containsExactly("n2");
         assertThat(visit().failure()).isEmpty();
         assertThat(copies()).containsExactly(1L, 1L, 1L);
+    }
+
+    @Test
+    void aNodeKeepsTheJobDirectoryUntilTheResultIsCollected() {
+        nodes.when("n2", "go").answers(RUNNING, DONE);
+
+        failedVisit();
+        assertThat(nodes.forgotten()).extracting(job -> job.target().node()).containsExactlyInAnyOrder("n1", "n3");
+
+        visit();
+        assertThat(nodes.forgotten()).extracting(job -> job.target().node()).contains("n2");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Question;
 import io.quiesce.transcript.RunMemosInMemory;
+import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Failure;
@@ -42,6 +43,11 @@ final class CommandsInMemory {
 
     CommandsInMemory() {
         kept.hold("test-ovs");
+        // job directories are held only while the transcript's database shows a lock of the run
+        jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
+                        + " values ('test-ovs', ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+                .param(RUN)
+                .update();
     }
 
     /** Takes one round, this long after {@link Instant#EPOCH}. */
@@ -55,7 +61,7 @@ final class CommandsInMemory {
     }
 
     /** The runner of one piece of work, which gives commands their full ids. */
-    CommandRunner runner(CommandRunner wire, String workId) {
+    TranscribingRunner runner(CommandRunner wire, String workId) {
         return transcript.runner(wire, new Origin(RUN, workId, "Task_Go", "olga"), () -> true);
     }
 
