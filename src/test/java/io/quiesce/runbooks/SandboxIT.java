@@ -203,6 +203,11 @@ class SandboxIT {
                 .getId();
 
         assertThat(engine.getRepositoryService().getDeploymentResourceNames(id)).hasSize(3);
+        assertThat(engine.getHistoryService()
+                        .createHistoricDecisionInstanceQuery()
+                        .count())
+                .isZero();
+        assertThat(engine.getCaseService().createCaseInstanceQuery().count()).isZero();
         assertThat(engine.getRepositoryService().createDecisionDefinitionQuery().count())
                 .isZero();
         assertThat(engine.getRepositoryService().createCaseDefinitionQuery().count())

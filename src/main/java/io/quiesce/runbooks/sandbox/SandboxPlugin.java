@@ -2,6 +2,7 @@ package io.quiesce.runbooks.sandbox;
 
 import javax.script.ScriptEngine;
 import javax.script.ScriptEngineManager;
+import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
@@ -17,8 +18,26 @@ final class SandboxPlugin extends AbstractProcessEnginePlugin {
         engine.setExpressionManager(new ReadOnlyExpressions());
         engine.setBpmnParseFactory(RestrictedParse::new);
         engine.setScriptEngineResolver(new NoScriptEngines());
-        engine.setDmnEnabled(false);
-        engine.setCmmnEnabled(false);
+        enableDmnAndCmmn(engine, false);
+    }
+
+    /**
+     * By now the engine has left out its deployers for DMN and CMMN, and next it creates its schema. That must still
+     * have their tables, because some queries of Cockpit and the REST API read them in any case.
+     */
+    @Override
+    public void postInit(ProcessEngineConfigurationImpl engine) {
+        enableDmnAndCmmn(engine, true);
+    }
+
+    @Override
+    public void postProcessEngineBuild(ProcessEngine engine) {
+        enableDmnAndCmmn((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration(), false);
+    }
+
+    private static void enableDmnAndCmmn(ProcessEngineConfigurationImpl engine, boolean enabled) {
+        engine.setDmnEnabled(enabled);
+        engine.setCmmnEnabled(enabled);
     }
 
     /** The engine bundles JUEL and FEEL as script languages, and its JUEL scripts may call any method. */
