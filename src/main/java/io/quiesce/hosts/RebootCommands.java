@@ -1,9 +1,9 @@
 package io.quiesce.hosts;
 
 import io.quiesce.command.Command;
-import io.quiesce.command.Programs;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
+import io.quiesce.command.ShellLine;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -12,20 +12,23 @@ import java.util.stream.Stream;
  */
 public final class RebootCommands {
 
-    private static final Pattern PROGRAM = Pattern.compile("((/usr)?/s?bin/)?(reboot|poweroff|halt|shutdown|kexec)");
-    private static final Pattern SYSTEMCTL =
-            Pattern.compile("\\bsystemctl(?: +-\\S+){0,5} +(?:reboot|poweroff|halt|kexec)(?![\\w.-])");
-    private static final Pattern INNER_SHELL = Pattern.compile("(?<=sh -c ')[^']*|(?<=sh -c \")[^\"]*");
+    private static final Set<String> PROGRAMS = Set.of("reboot", "poweroff", "halt", "shutdown", "kexec");
 
     private RebootCommands() {}
 
     public static boolean takesNodeDown(Command command) {
-        String line = command.line();
-        Stream<String> innerLines = INNER_SHELL.matcher(line).results().map(MatchResult::group);
-        return command.kind() == Command.Kind.LAST_ACT
-                || SYSTEMCTL.matcher(line).find()
-                || Stream.concat(Stream.of(line), innerLines)
-                        .flatMap(each -> Programs.of(each).stream())
-                        .anyMatch(PROGRAM.asMatchPredicate());
+        try {
+            return command.kind() == Command.Kind.LAST_ACT
+                    || ShellLine.of(command.line()).commands().stream().anyMatch(RebootCommands::takesNodeDown);
+        } catch (IllegalArgumentException tooDeep) {
+            return false;
+        }
+    }
+
+    private static boolean takesNodeDown(List<String> words) {
+        String program = words.get(0);
+        Stream<String> verb =
+                words.stream().skip(1).filter(word -> !word.startsWith("-")).limit(1);
+        return program.equals("systemctl") ? verb.anyMatch(PROGRAMS::contains) : PROGRAMS.contains(program);
     }
 }

@@ -38,8 +38,9 @@ class SameMachinesTest {
     private final ApprovedRun run = new ApprovedRun();
     private int changes;
 
+    /** An inner class, which the catalogue of steps does not find. */
     @Described(name = "Change", text = "A step whose failure leads to a person.")
-    private record Asking() implements Step {
+    private final class Asking implements Step {
         @Override
         public Outcome run(Assignment assignment) {
             return Outcome.done();
