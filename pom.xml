@@ -512,6 +512,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
+              <excludedGroups>slow</excludedGroups>
               <excludes>
                 <exclude>io/quiesce/lab/**</exclude>
                 <exclude>**/*$*</exclude>

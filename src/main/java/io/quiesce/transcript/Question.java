@@ -65,7 +65,6 @@ public enum Question {
                 .or(() -> withId(taskId)
                         .filter(reserved -> reserved != question)
                         .map(reserved -> "the id %s is reserved for %s".formatted(taskId, reserved.value())))
-                .or(() -> choices.isEmpty() ? Optional.of("it has no choices") : Optional.empty())
                 .map(why -> "Its %s is '%s', but %s.".formatted(PROPERTY, declared, why));
     }
 

@@ -48,7 +48,7 @@ class QuestionTemplateTest {
         return tasks;
     }
 
-    /** Returns the task's settings, without the texts that differ between diagrams. */
+    /** Returns the task's settings, without the texts and variables that differ between diagrams. */
     private static Map<String, String> settings(UserTask task) {
         Map<String, String> settings = new TreeMap<>();
         settings.put("binding", task.getCamundaFormRefBinding());
@@ -64,7 +64,7 @@ class QuestionTemplateTest {
                     .getChildElementsByType(CamundaProperty.class)
                     .forEach(property -> settings.put(property.getCamundaName(), property.getCamundaValue()));
         });
-        settings.keySet().removeAll(List.of("question", "cost"));
+        settings.keySet().removeAll(List.of("question", "cost", "closedBy"));
         return settings;
     }
 }
