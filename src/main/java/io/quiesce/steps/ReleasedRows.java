@@ -3,6 +3,7 @@ package io.quiesce.steps;
 import io.quiesce.plan.StepKind;
 import io.quiesce.steps.DrawnRow.Part;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Words a change as earlier releases stored it, so that the runs that they planned can go on. Pure. */
 final class ReleasedRows {
@@ -19,6 +20,20 @@ final class ReleasedRows {
                 .map(row -> new DrawnRow(
                         row.element(), row.step(), row.nodes(), row.atOnce(), line(row) + checks, "", false, ""))
                 .toList();
+    }
+
+    /** Whether today's rows hold the changes that an earlier release stored, no others, and no edit of a shipped diagram. */
+    static boolean areSame(List<DrawnRow> released, List<DrawnRow> today) {
+        List<DrawnRow> changes =
+                today.stream()
+                        .collect(Collectors.groupingBy(row -> row.details().path()))
+                        .values()
+                        .stream()
+                        .flatMap(ofStep -> of(ofStep).stream())
+                        .toList();
+        return today.stream().allMatch(row -> row.mark() == RowMark.NONE)
+                && changes.stream().allMatch(row -> released.stream().anyMatch(listed -> listed.covers(row)))
+                && released.stream().allMatch(listed -> changes.stream().anyMatch(listed::covers));
     }
 
     private static String line(DrawnRow row) {

@@ -88,7 +88,12 @@ final class RenewOldPlan implements Step {
 
     private Outcome renew(String rootId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
         WholePlan now = PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan());
-        List<PlanChange> changes = PlanChanges.between(PlanBody.wholePlan(agreed.body(), survey.plan()), now);
+        WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
+        // an earlier release listed less of the same diagram, which is no change of the plan
+        boolean isOnlyLonger =
+                !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
+        List<PlanChange> changes =
+                PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now);
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(rootId, agreed.by());

@@ -74,6 +74,21 @@ class ReleasedPlanTest {
     }
 
     @Test
+    void stillHoldsWhenItIsRenewedUnlessAChangeDiffersOrTheRunbookWasEdited() {
+        List<DrawnRow> released = PlanBody.drawnRows(BODY).orElseThrow();
+        List<DrawnRow> today = drawn.rowsOf(RUN, act -> act);
+        List<DrawnRow> edited =
+                today.stream().map(row -> row.marked(RowMark.ADDED, "")).toList();
+        values = Map.of("pool", List.of("b"));
+
+        assertThat(ReleasedRows.areSame(released, today)).isTrue();
+        assertThat(ReleasedRows.areSame(released, edited)).isFalse();
+        assertThat(ReleasedRows.areSame(released, today.subList(0, 1))).isFalse();
+        assertThat(ReleasedRows.areSame(released, drawn.rowsOf(RUN, act -> act)))
+                .isFalse();
+    }
+
+    @Test
     void coversNoOtherChange() {
         values = Map.of("pool", List.of("b"));
 
