@@ -23,8 +23,9 @@
     <excluded.tests>crash,matrix &amp; !slice</excluded.tests>
     <included.tests/>
     <all.tests>false</all.tests>
-    <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+    <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
+         That setting shrinks the code cache to 48 MiB, and a full cache switches the compiler off -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
     <java.version>17</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <camunda.version>7.24.0</camunda.version>
