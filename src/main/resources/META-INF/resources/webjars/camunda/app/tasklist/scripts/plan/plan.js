@@ -1,5 +1,6 @@
 // Shows the stored plan above the form of an approval, in the tab "Form". An editor supplies that form, so it may show
-// another plan or none. Tasklist has no plugin point there, so this watches the page.
+// another plan or none; the shipped form shows the stored plan itself. Tasklist has no plugin point there, so this watches
+// the page.
 
 import { element } from '../../../../../assets/runs/elements.js';
 import { planWithHeading } from '../../../../../assets/runs/plan.js';
@@ -16,13 +17,10 @@ async function planOf(task) {
 async function fill(panel, task) {
   try {
     const plan = await planOf(task);
-    panel.replaceChildren(...(plan ? [planWithHeading(plan.view, urlOf(plan.whole.slice(1)), 'h2')] : []));
-    panel.classList.toggle('plan-repeated', plan?.repeatedByForm === true);
-    if (plan && !plan.repeatedByForm) {
-      panel.append(element('p', {}, element('strong', {
-        text: 'The form below comes from the runbook. You approve the plan above, whatever the form says.',
-      })));
-    }
+    const caution = 'The form below comes from the runbook. You approve the plan above, whatever the form says.';
+    panel.replaceChildren(...(plan && !plan.repeatedByForm
+      ? [planWithHeading(plan.view, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
+      : []));
   } catch (error) {
     // 404: the task belongs to no run.
     if (error.status !== 404) {
