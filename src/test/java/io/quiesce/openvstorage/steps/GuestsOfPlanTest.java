@@ -37,7 +37,7 @@ class GuestsOfPlanTest {
                 "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
                 List.of());
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
-        hosts.when(".*virsh.*").exits(1, "", "libvirt is down");
+        hosts.when(".*virsh.*").losesTheLine();
 
         new GuestsOfPlan(null, decisions, new FanOut(Runnable::run, 1))
                 .read(plan, new Assignment("run", "work", "Task_Stop", "olga", Map.of(), 0, Instant.EPOCH, hosts));
