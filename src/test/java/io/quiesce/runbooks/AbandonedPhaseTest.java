@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.BpmnError;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Abandoning a phase ends the runbook there. No later phase of the diagram runs. */
+@Tag("slow")
 class AbandonedPhaseTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("open-vstorage-shutdown"));

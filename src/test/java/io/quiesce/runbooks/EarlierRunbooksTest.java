@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A user's edited copy of a runbook of the previous release still works with the current phases and forms. The test
  * resources hold the diagrams of that release, without their layout.
  */
+@Tag("slow")
 class EarlierRunbooksTest {
 
     static Stream<String> runbooks() {

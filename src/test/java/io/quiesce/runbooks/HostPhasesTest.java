@@ -3,10 +3,12 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The phases that shut down and switch on the hosts of any stack. */
+@Tag("slow")
 class HostPhasesTest {
 
     @ParameterizedTest
