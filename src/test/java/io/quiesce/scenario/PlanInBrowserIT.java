@@ -43,13 +43,11 @@ class PlanInBrowserIT extends DrawnScenarioIT {
             Axe.findsNothingSerious(browser.driver());
         }
         pages.open(port, "/camunda/app/tasklist/default/");
-        Tasklist tasklist = new Tasklist(browser.driver(), port);
-        tasklist.open("Approve plan");
+        new Tasklist(browser.driver(), port).open("Approve plan");
         seesTheEdit();
         pages.sees(By.cssSelector("[data-plan-of]"), "You approve the plan above");
 
-        tasklist.choose("Reject");
-        tasklist.complete();
+        run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
     }
 

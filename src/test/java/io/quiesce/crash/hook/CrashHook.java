@@ -5,6 +5,9 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.steps.PlanSurvey;
+import io.quiesce.steps.Surveyed;
+import io.quiesce.work.ActGuard;
 import io.quiesce.work.Assignment;
 import io.quiesce.work.Outcome;
 import io.quiesce.work.Step;
@@ -32,6 +35,12 @@ public class CrashHook {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
+                if (bean instanceof PlanSurvey survey) {
+                    return new WatchedSurvey(new WatchedStep(survey, reaper, database), survey.plan());
+                }
+                if (bean instanceof ActGuard guard) {
+                    return (ActGuard) (assignment, step) -> guard.guarded(assignment, unwrapped(step));
+                }
                 if (bean instanceof Step step) {
                     return new WatchedStep(step, reaper, database);
                 }
@@ -44,6 +53,14 @@ public class CrashHook {
                 return name.equals("wire") ? new WatchedWire((CommandRunner) bean, reaper) : bean;
             }
         };
+    }
+
+    /** Guards tell steps apart by their class. */
+    private static Step unwrapped(Step step) {
+        if (step instanceof WatchedSurvey survey) {
+            return survey.watched().step();
+        }
+        return step instanceof WatchedStep watched ? watched.step() : step;
     }
 
     /** Returns the start of the run's command ids, up to the dot. */
@@ -111,6 +128,20 @@ public class CrashHook {
         @Override
         public boolean endsOvertaken() {
             return step.endsOvertaken();
+        }
+    }
+
+    /** Other steps ask a survey for the type of its plan. */
+    private record WatchedSurvey(WatchedStep watched, Class<? extends Surveyed> plan) implements PlanSurvey {
+
+        @Override
+        public Outcome run(Assignment assignment) {
+            return watched.run(assignment);
+        }
+
+        @Override
+        public String name() {
+            return watched.name();
         }
     }
 
