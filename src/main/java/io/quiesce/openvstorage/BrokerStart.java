@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  */
 public final class BrokerStart {
 
+    /** For this long after a boot, a broker may still be waiting for the broker that stopped last. */
+    static final Duration BROKER_BOOT = Duration.ofMinutes(2);
+
     /** How often one broker is started or restarted before a person is asked. */
     public static final int TRIES = 2;
 
@@ -110,10 +113,10 @@ public final class BrokerStart {
             return Optional.empty();
         }
         if (broker.isDown()) {
-            return Optional.of(Repair.start(broker.node(), RabbitProblems.SERVICE));
+            return Optional.of(Repair.start(broker.node(), NodeFacts.RABBITMQ_SERVICE));
         }
         return broker.isWithoutBroker()
-                ? Optional.of(Repair.restart(broker.node(), RabbitProblems.SERVICE))
+                ? Optional.of(Repair.restart(broker.node(), NodeFacts.RABBITMQ_SERVICE))
                 : Optional.empty();
     }
 
@@ -129,9 +132,7 @@ public final class BrokerStart {
 
     private Duration waitsWithin() {
         boolean anotherRuns = brokers.stream().anyMatch(Broker::runs);
-        return anotherRuns && patience.waitsWithin().compareTo(RabbitProblems.BROKER_BOOT) > 0
-                ? RabbitProblems.BROKER_BOOT
-                : patience.waitsWithin();
+        return anotherRuns && patience.waitsWithin().compareTo(BROKER_BOOT) > 0 ? BROKER_BOOT : patience.waitsWithin();
     }
 
     private boolean isWithin(Duration time) {

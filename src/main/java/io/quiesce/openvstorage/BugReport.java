@@ -33,7 +33,7 @@ public record BugReport(
 
     public BugReport {
         nodes = List.copyOf(nodes);
-        problems = problems.stream().map(Problem::withoutSecrets).toList();
+        problems = problems.stream().map(BugReport::withoutSecrets).toList();
         decisions = List.copyOf(decisions);
         commands = List.copyOf(commands);
         logs = withoutSecrets(logs);
@@ -52,7 +52,7 @@ public record BugReport(
                 mask.apply(summary),
                 null,
                 nodes.stream().map(host -> host.masked(mask)).toList(),
-                problems.stream().map(problem -> problem.masked(mask)).toList(),
+                problems.stream().map(problem -> masked(problem, mask)).toList(),
                 decisions.stream().map(decision -> decision.masked(mask)).toList(),
                 commands.stream().map(command -> command.masked(mask)).toList(),
                 masked(logs, mask),
@@ -68,5 +68,31 @@ public record BugReport(
     /** The report as Markdown in the dialect of GitHub. */
     public String markdown() {
         return new BugReportMarkdown().write(this);
+    }
+
+    private static Problem withoutSecrets(Problem problem) {
+        return new Problem(
+                problem.severity(),
+                problem.where(),
+                problem.subject(),
+                Secrets.redact(problem.state()),
+                Secrets.redact(problem.expected()),
+                problem.mayPass(),
+                problem.repairs());
+    }
+
+    /** Drops the repairs, because they name the nodes. */
+    private static Problem masked(Problem problem, Mask mask) {
+        String place = mask.apply(problem.where());
+        Subject subject = new Subject(
+                problem.subject().kind(), mask.apply(problem.subject().name()));
+        return new Problem(
+                problem.severity(),
+                place,
+                subject,
+                mask.apply(problem.state()),
+                mask.apply(problem.expected()),
+                problem.mayPass(),
+                List.of());
     }
 }

@@ -68,13 +68,15 @@ public final class ForcedBoot {
     }
 
     static String script(boolean stopFirst) {
-        String stop = CommandLine.of("timeout", "-s", "KILL", "90", "service", RabbitProblems.SERVICE, "stop") + "\n";
+        String stop =
+                CommandLine.of("timeout", "-s", "KILL", "90", "service", NodeFacts.RABBITMQ_SERVICE, "stop") + "\n";
         return (stopFirst ? stop : "") + CommandLine.of("timeout", "-s", "KILL", "60", "rabbitmqctl", "force_boot")
                 + "\n";
     }
 
     private Reading<RepairOutcome> start(Target node) {
-        return Reading.readable(() -> new ServiceStarter(runner).repair(Repair.start(node, RabbitProblems.SERVICE)));
+        return Reading.readable(
+                () -> new ServiceStarter(runner).repair(Repair.start(node, NodeFacts.RABBITMQ_SERVICE)));
     }
 
     private static BootOutcome refused(Exited exited) {

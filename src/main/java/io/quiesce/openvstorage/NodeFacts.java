@@ -36,6 +36,11 @@ public record NodeFacts(
         Optional<Duration> up,
         Framework framework) {
 
+    /** Below this much free space on the root file system an operator is told. */
+    static final int ROOT_FREE_PERCENT = 10;
+
+    static final String RABBITMQ_SERVICE = "rabbitmq-server";
+
     static final String VOLUMEDRIVER = "ovs-volumedriver_";
 
     public NodeFacts {
@@ -87,7 +92,7 @@ public record NodeFacts(
 
     /** Whether the node should run a RabbitMQ broker. Each master does, unless the cluster uses an external one. */
     public boolean hasBroker() {
-        return isMaster() && !framework.outside().contains(RabbitProblems.SERVICE);
+        return isMaster() && !framework.outside().contains(RABBITMQ_SERVICE);
     }
 
     /** Whether the node is meant to run this vPool's volumedriver. */

@@ -80,8 +80,8 @@ final class NodeProblems {
         String state = freePercent + "% free";
         if (freePercent < ROOT_FULL_PERCENT) {
             problems.add(fault(node, Subject.ROOT_DISK, state, ROOT_FULL_PERCENT + "% free at least"));
-        } else if (freePercent < SurveyFindings.ROOT_FREE_PERCENT) {
-            problems.add(notice(node, Subject.ROOT_DISK, state, SurveyFindings.ROOT_FREE_PERCENT + "% free at least"));
+        } else if (freePercent < NodeFacts.ROOT_FREE_PERCENT) {
+            problems.add(notice(node, Subject.ROOT_DISK, state, NodeFacts.ROOT_FREE_PERCENT + "% free at least"));
         }
     }
 

@@ -57,17 +57,6 @@ public record Problem(
         return new Problem(severity, where, subject, state, expected, mayPass, others);
     }
 
-    Problem withoutSecrets() {
-        return new Problem(severity, where, subject, Secrets.redact(state), Secrets.redact(expected), mayPass, repairs);
-    }
-
-    /** Drops the repairs, because they name the nodes. */
-    Problem masked(Mask mask) {
-        String place = mask.apply(where);
-        Subject masked = new Subject(subject.kind(), mask.apply(subject.name()));
-        return new Problem(severity, place, masked, mask.apply(state), mask.apply(expected), mayPass, List.of());
-    }
-
     /** Identifies the problem across checks by its place and subject, regardless of its state. */
     public String key() {
         return where + "/" + subject;
@@ -82,7 +71,7 @@ public record Problem(
 
     /** Returns the keys of the problems that a check reports for a node that is down. */
     static Set<String> keysOfMissing(String node) {
-        return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(RabbitProblems.SERVICE));
+        return Set.of(node + "/" + Subject.NODE, node + "/" + Subject.service(NodeFacts.RABBITMQ_SERVICE));
     }
 
     /** Returns the services whose logs may explain the problem; empty if no service is affected. */

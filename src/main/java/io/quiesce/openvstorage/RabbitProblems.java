@@ -10,7 +10,6 @@ import io.quiesce.openvstorage.RabbitState.Answering;
 import io.quiesce.openvstorage.RabbitState.BrokerStopped;
 import io.quiesce.openvstorage.RabbitState.Down;
 import io.quiesce.openvstorage.RabbitState.NotAllowed;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,12 +30,7 @@ import java.util.stream.Collectors;
  */
 final class RabbitProblems {
 
-    /** For this long after a boot, a broker may still be waiting for the broker that stopped last. */
-    static final Duration BROKER_BOOT = Duration.ofMinutes(2);
-
-    static final String SERVICE = "rabbitmq-server";
-
-    private static final Subject DAEMON = Subject.service(SERVICE);
+    private static final Subject DAEMON = Subject.service(NodeFacts.RABBITMQ_SERVICE);
 
     private final ClusterAnswers answers;
     private final Map<Target, Answering> views = new LinkedHashMap<>();
@@ -48,7 +42,7 @@ final class RabbitProblems {
     }
 
     static List<Problem> of(ClusterAnswers answers) {
-        if (Framework.merge(answers.facts().values()).outside().contains(SERVICE)) {
+        if (Framework.merge(answers.facts().values()).outside().contains(NodeFacts.RABBITMQ_SERVICE)) {
             return List.of();
         }
         RabbitProblems rules = new RabbitProblems(answers);
@@ -83,12 +77,17 @@ final class RabbitProblems {
                 problems.add(fault(node, Subject.RABBITMQ, "alarmed: " + alarm, "no alarm"));
             }
         } else if (state instanceof Down down) {
-            problems.add(fault(node, DAEMON, "down: " + down.why(), "running", Repair.start(target, SERVICE))
+            problems.add(fault(
+                            node,
+                            DAEMON,
+                            "down: " + down.why(),
+                            "running",
+                            Repair.start(target, NodeFacts.RABBITMQ_SERVICE))
                     .withMayPass(answers.isYoung(target, ServiceProblems.BOOT)));
         } else if (state instanceof BrokerStopped stopped) {
             String text = "up without its broker: " + stopped.why();
-            problems.add(fault(node, DAEMON, text, "running", Repair.restart(target, SERVICE))
-                    .withMayPass(answers.isYoung(target, BROKER_BOOT)));
+            problems.add(fault(node, DAEMON, text, "running", Repair.restart(target, NodeFacts.RABBITMQ_SERVICE))
+                    .withMayPass(answers.isYoung(target, BrokerStart.BROKER_BOOT)));
         } else if (state instanceof NotAllowed notAllowed) {
             problems.add(unknown(node, Subject.RABBITMQ, "not known: " + notAllowed.why(), "an answer"));
         }
@@ -177,7 +176,7 @@ final class RabbitProblems {
         }
         return answeringMembers.entrySet().stream()
                 .filter(member -> !trusted.get().contains(member.getKey()))
-                .map(member -> Repair.restart(member.getValue(), SERVICE))
+                .map(member -> Repair.restart(member.getValue(), NodeFacts.RABBITMQ_SERVICE))
                 .toList();
     }
 

@@ -91,7 +91,8 @@ final class ServiceProblems {
     }
 
     private Optional<Problem> problemOfDaemon(String name) {
-        if (name.equals(RabbitProblems.SERVICE) && answers.rabbitState(target).isPresent()) {
+        if (name.equals(NodeFacts.RABBITMQ_SERVICE)
+                && answers.rabbitState(target).isPresent()) {
             return Optional.empty();
         }
         Subject subject = Subject.service(name);

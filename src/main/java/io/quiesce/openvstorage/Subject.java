@@ -47,7 +47,7 @@ public record Subject(SubjectKind kind, String name) {
             case SERVICE -> Optional.of(name);
             case ARAKOON -> Optional.of(Arakoon.UNIT + name);
             case VPOOL, VOLUMES_OF -> Optional.of("ovs-volumedriver_" + name);
-            case RABBITMQ -> Optional.of(RabbitProblems.SERVICE);
+            case RABBITMQ -> Optional.of(NodeFacts.RABBITMQ_SERVICE);
             default -> Optional.empty();
         };
     }

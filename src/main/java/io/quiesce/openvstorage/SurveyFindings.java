@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
 /** Decides what a survey means for a shutdown, of the whole environment or of one server. Pure. */
 public final class SurveyFindings {
 
-    /** Below this much free space on the root file system an operator is told. */
-    static final int ROOT_FREE_PERCENT = 10;
-
     private final Survey survey;
 
     private final List<Finding> findings = new ArrayList<>();
@@ -86,7 +83,7 @@ public final class SurveyFindings {
     }
 
     private void checkRootDisk(String node, int freePercent) {
-        if (freePercent < ROOT_FREE_PERCENT) {
+        if (freePercent < NodeFacts.ROOT_FREE_PERCENT) {
             findings.add(informs(node, SurveySentences.littleSpace(freePercent)));
         }
     }

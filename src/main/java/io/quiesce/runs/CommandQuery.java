@@ -68,7 +68,11 @@ record CommandQuery(String text, String node, String step, OutcomeFilter how) {
 
     /** Returns the values of the named parameters in {@link #condition}. */
     Map<String, Object> parameters() {
-        String pattern = "%" + RunConditions.escapedForLike(text.toLowerCase(Locale.ROOT)) + "%";
+        String pattern = "%" + escapedForLike(text.toLowerCase(Locale.ROOT)) + "%";
         return Map.of("node", node, "step", step, "text", pattern);
+    }
+
+    static String escapedForLike(String text) {
+        return text.replace("!", "!!").replace("%", "!%").replace("_", "!_");
     }
 }

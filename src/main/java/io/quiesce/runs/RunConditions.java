@@ -27,7 +27,7 @@ final class RunConditions {
     RunConditions(RunQuery query, StartableRunbooks startable) {
         String cluster = query.value("cluster");
         if (!cluster.isEmpty()) {
-            String anyNode = escapedForLike(cluster) + "/%";
+            String anyNode = CommandQuery.escapedForLike(cluster) + "/%";
             add("(p.BUSINESS_KEY_ = ? or p.BUSINESS_KEY_ like ? escape '!')", cluster, anyNode);
         }
         if (!query.value("runbook").isEmpty()) {
@@ -80,9 +80,5 @@ final class RunConditions {
             case deleted ->
                 "p.END_TIME_ is not null and (p.DELETE_REASON_ is not null or p.STATE_ = 'EXTERNALLY_TERMINATED')";
         };
-    }
-
-    static String escapedForLike(String text) {
-        return text.replace("!", "!!").replace("%", "!%").replace("_", "!_");
     }
 }

@@ -67,8 +67,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class ActByCommand implements Step {
 
-    static final String BEAN = "actByCommand";
-
     /** The only inputs passed on. Other inputs would come from process variables, which users can write. */
     static final Set<String> OF_CALL = Set.of("nodes", "atOnce", "command", "within");
 
@@ -83,6 +81,6 @@ final class ActByCommand implements Step {
         Map<String, String> given = new TreeMap<>(assignment.inputs());
         given.keySet().retainAll(OF_CALL);
         given.put("acts", "yes");
-        return command.run(assignment.with(given), BEAN);
+        return command.run(assignment.with(given), SharedSteps.ACT_BY_COMMAND);
     }
 }

@@ -42,7 +42,7 @@ final class ActsOfDiagram implements DrawnActs {
         List<Finding> findings = new ArrayList<>(plan.findings());
         runbook.differences().stream().map(ShippedDifferences::finding).forEach(findings::add);
         for (DrawnAct act : acts) {
-            if (act.bean().equals(StartApplications.BEAN)) {
+            if (act.bean().equals(SharedSteps.START_APPLICATIONS)) {
                 findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
             }
         }

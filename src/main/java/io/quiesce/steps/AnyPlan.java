@@ -109,7 +109,7 @@ public final class AnyPlan implements PlannedActs {
             if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
                 return act;
             }
-            elements.add(DrawnPlanner.element(act));
+            elements.add(act.qualifiedId());
             Map<String, String> inputs = new HashMap<>(assignment.inputs());
             // a task of the same id in another phase must go on naming its own answer
             inputs.put("keepAs", act.input("keepAs"));

@@ -88,14 +88,14 @@ final class ApprovalGuard implements ActGuard {
                         "This step would change a host, but the runbook has an approval and nobody has given it yet. "
                                 + "The change was not sent. Draw the step after the approval.");
             }
-            if (!mayChange && DrawnPlanner.lists(bean)) {
+            if (!mayChange && SharedSteps.isListed(bean)) {
                 listed.require(assignment, bean);
             }
             mayChange = true;
         }
 
         private synchronized void checkRead() {
-            if (!mayRead && DrawnPlanner.lists(bean)) {
+            if (!mayRead && SharedSteps.isListed(bean)) {
                 listed.requireRead(assignment, bean);
             }
             mayRead = true;

@@ -27,18 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** Makes a {@link DrawnPlan} from the steps of a diagram. Pure. */
 final class DrawnPlanner {
 
-    static final String START_APPLICATIONS = "start the applications that an earlier run has halted";
-
-    /** The steps of a stack are left to the plan of that stack. */
-    private static final Set<String> SHARED_STEPS = Set.of(
-            RunCommand.BEAN,
-            ActByCommand.BEAN,
-            SampleCommand.BEAN,
-            HaltApplications.BEAN,
-            StartApplications.BEAN,
-            ShutDownHosts.BEAN,
-            SwitchOnHosts.BEAN);
-
     /** The inputs that rows show in their own fields. Any other input is listed as a setting. */
     private static final Set<String> ROW_INPUTS =
             Set.of("nodes", "atOnce", "ask", "command", "acts", "before", "after", "askOn");
@@ -67,18 +55,9 @@ final class DrawnPlanner {
                             .formatted(DrawnRunbook.MAX_ACTS)));
         }
         acts.forEach(planner::expectAnswer);
-        acts.stream().filter(act -> lists(act.bean())).forEach(planner::add);
+        acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
         return new DrawnPlan(planner.rows, planner.findings);
-    }
-
-    /** Whether the step with this bean name gets rows. */
-    static boolean lists(String bean) {
-        return SHARED_STEPS.contains(bean);
-    }
-
-    static String element(DrawnAct act) {
-        return act.process() + "/" + act.element();
     }
 
     private void expectAnswer(DrawnAct act) {
@@ -105,17 +84,17 @@ final class DrawnPlanner {
     }
 
     private boolean hasNobodyToAsk(DrawnAct act) {
-        boolean needsAnswer =
-                kindOf(act) != StepKind.change || !act.input("keepAs").isEmpty();
+        boolean needsAnswer = SharedSteps.kindOf(act) != StepKind.change
+                || !act.input("keepAs").isEmpty();
         return (needsAnswer && scope.leavesOutAll(act.input("nodes"))) || scope.leavesOutAll(act.input("askOn"));
     }
 
     private void addRows(DrawnAct act) {
         switch (act.bean()) {
-            case HaltApplications.BEAN -> addHalt(act);
-            case StartApplications.BEAN -> addStart(act);
-            case ShutDownHosts.BEAN -> addCommand(act, "shut down", PlannedPower.OFF);
-            case SwitchOnHosts.BEAN -> addCommand(act, "switch on", PlannedPower.ON);
+            case SharedSteps.HALT_APPLICATIONS -> addHalt(act);
+            case SharedSteps.START_APPLICATIONS -> addStart(act);
+            case SharedSteps.SHUT_DOWN_HOSTS -> addCommand(act, "shut down", PlannedPower.OFF);
+            case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, "switch on", PlannedPower.ON);
             default -> {
                 addCheck(act, Part.BEFORE, fillIn(act, "before"));
                 addCommand(act, fillIn(act, "command"), null);
@@ -138,7 +117,7 @@ final class DrawnPlanner {
         Collections.reverse(applications);
         addCheck(act, Part.RUNNING, lines(applications, Application::running));
         String starting = applications.isEmpty() ? "" : ", of: " + lines(applications, Application::start);
-        addCommand(act, START_APPLICATIONS + starting, null);
+        addCommand(act, DrawnRow.START_APPLICATIONS + starting, null);
     }
 
     private static String lines(List<Application> applications, Function<Application, String> line) {
@@ -183,7 +162,7 @@ final class DrawnPlanner {
         return new Details(
                 act.path(),
                 part,
-                part == Part.COMMAND ? kindOf(act) : StepKind.check,
+                part == Part.COMMAND ? SharedSteps.kindOf(act) : StepKind.check,
                 settings,
                 String.join(", and ", placement.repeats()),
                 String.join(", and ", placement.parallel()),
@@ -192,7 +171,7 @@ final class DrawnPlanner {
 
     private void addRow(DrawnAct act, String selector, String atOnce, String what, Details details) {
         rows.add(new DrawnRow(
-                element(act),
+                act.qualifiedId(),
                 act.name(),
                 scope.remainingNodes(selector),
                 atOnce,
@@ -204,17 +183,8 @@ final class DrawnPlanner {
                 Review.NONE));
     }
 
-    static StepKind kindOf(DrawnAct act) {
-        if (act.bean().equals(SampleCommand.BEAN)) {
-            return StepKind.wait;
-        }
-        // an expression may evaluate to "yes" at run time
-        boolean isRead = act.bean().equals(RunCommand.BEAN) && Set.of("", "no").contains(act.input("acts"));
-        return isRead ? StepKind.read : StepKind.change;
-    }
-
     private static String paceOf(DrawnAct act) {
-        if (kindOf(act) == StepKind.wait) {
+        if (SharedSteps.kindOf(act) == StepKind.wait) {
             return Set.of("", "first").contains(act.input("ask")) ? CommandPace.ANY : CommandPace.ALL;
         }
         return act.input("atOnce").isEmpty() ? CommandPace.ALL : act.input("atOnce");

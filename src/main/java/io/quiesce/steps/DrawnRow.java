@@ -31,6 +31,8 @@ record DrawnRow(
         Details details,
         Review review) {
 
+    static final String START_APPLICATIONS = "start the applications that an earlier run has halted";
+
     /** Which of its step's lines a row shows. */
     enum Part {
         BEFORE("check before each node: "),

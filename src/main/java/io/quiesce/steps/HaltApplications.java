@@ -27,7 +27,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltApplications implements Step {
 
-    static final String BEAN = "haltApplications";
     private static final String SKIPPING =
             "What still runs on these nodes, also of the later applications, goes on using the storage.";
 
@@ -46,7 +45,7 @@ final class HaltApplications implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         plans.of(assignment.rootId()); // throws unless the plan is approved
-        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(BEAN));
+        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.HALT_APPLICATIONS));
         for (Application application : nodes.scope(assignment.rootId()).remainingApplications()) {
             Optional<Outcome> unfinished = rounds.next(
                             assignment, Verb.HALT, application, chosen, due -> recordHalt(assignment, application, due))
@@ -60,7 +59,7 @@ final class HaltApplications implements Step {
     }
 
     private void recordHalt(Assignment assignment, Application application, List<Target> targets) {
-        plans.require(assignment, BEAN);
+        plans.require(assignment, SharedSteps.HALT_APPLICATIONS);
         targets.forEach(target ->
                 records.halted(assignment.rootId(), new HaltedApplication(target.node(), application.name())));
     }

@@ -163,7 +163,7 @@ public final class HostCheck {
     static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
         Set<String> going = new TreeSet<>();
         for (DrawnAct act : acts) {
-            if (act.bean().equals(ShutDownHosts.BEAN)) {
+            if (act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS)) {
                 going.addAll(scope.remainingNodes(act.inputs().getOrDefault("nodes", "")));
             }
         }

@@ -21,7 +21,7 @@ final class KeepDebts implements RunOver {
     private static final Set<String> STEPS_OF_NO_STACK = Set.of(
             Step.beanOf(RunCommand.class),
             Step.beanOf(ActByCommand.class),
-            SampleCommand.BEAN,
+            SharedSteps.SAMPLE_COMMAND,
             Step.beanOf(HaltApplications.class),
             Step.beanOf(StartApplications.class));
 
@@ -60,7 +60,7 @@ final class KeepDebts implements RunOver {
     /** A question that was answered before the first sample has no step. */
     private static boolean endsAWait(Decision decision) {
         return decision.isConfirmed(Decision.PROCEED)
-                && (decision.step().equals(SampleCommand.BEAN)
+                && (decision.step().equals(SharedSteps.SAMPLE_COMMAND)
                         || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
     }
 

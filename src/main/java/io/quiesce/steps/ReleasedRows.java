@@ -37,7 +37,7 @@ final class ReleasedRows {
     }
 
     private static String line(DrawnRow row) {
-        return row.what().startsWith(DrawnPlanner.START_APPLICATIONS) ? DrawnPlanner.START_APPLICATIONS : row.what();
+        return row.what().startsWith(DrawnRow.START_APPLICATIONS) ? DrawnRow.START_APPLICATIONS : row.what();
     }
 
     private static String check(List<DrawnRow> rows, Part part, String lead) {

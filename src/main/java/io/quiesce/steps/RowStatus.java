@@ -25,7 +25,7 @@ enum RowStatus {
         return switch (act.stage()) {
             case BEFORE_SURVEY -> NOT_RUN;
             // a read-only command there runs after the plan is made, but before anybody reads it
-            case BEFORE_APPROVAL -> DrawnPlanner.kindOf(act) == StepKind.change ? NOT_RUN : RAN;
+            case BEFORE_APPROVAL -> SharedSteps.kindOf(act) == StepKind.change ? NOT_RUN : RAN;
             case LATER -> TO_COME;
         };
     }

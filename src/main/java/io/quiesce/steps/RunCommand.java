@@ -142,8 +142,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class RunCommand implements Step {
 
-    static final String BEAN = "runCommand";
-
     private final DrawnCommand command;
 
     RunCommand(DrawnCommand command) {
@@ -152,6 +150,6 @@ final class RunCommand implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        return command.run(assignment, BEAN);
+        return command.run(assignment, SharedSteps.RUN_COMMAND);
     }
 }

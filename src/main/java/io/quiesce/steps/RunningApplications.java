@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class RunningApplications {
 
-    private static final Set<String> STEPS = Set.of(HaltApplications.BEAN, StartApplications.BEAN);
+    private static final Set<String> STEPS = Set.of(SharedSteps.HALT_APPLICATIONS, SharedSteps.START_APPLICATIONS);
 
     private final FanOut fanOut;
 

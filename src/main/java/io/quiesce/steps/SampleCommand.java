@@ -105,7 +105,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleCommand implements Step {
 
-    static final String BEAN = "sampleCommand";
     static final String EVERY = "every";
     static final String HARMLESS = "harmless";
 

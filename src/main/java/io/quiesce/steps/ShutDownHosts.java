@@ -27,7 +27,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class ShutDownHosts implements Step {
 
-    static final String BEAN = "shutDownHosts";
     private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
 
     /** The two steps at which a person can skip a host. */
@@ -76,7 +75,7 @@ final class ShutDownHosts implements Step {
             return Outcome.disturbed(
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
         }
-        plans.require(assignment, BEAN);
+        plans.require(assignment, SharedSteps.SHUT_DOWN_HOSTS);
         controllers.beforeChange(assignment.rootId(), going, assignment.runner());
         return request.send(assignment, name(), machineIds(assignment.rootId(), going), SKIPPING)
                 .map(Outcome::disturbed)

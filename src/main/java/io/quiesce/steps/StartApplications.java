@@ -30,7 +30,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class StartApplications implements Step {
 
-    static final String BEAN = "startApplications";
     private static final String SKIPPING = "The applications that are not started yet stay halted on these nodes.";
 
     private final AnyPlan plans;
@@ -48,7 +47,7 @@ final class StartApplications implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String cluster = plans.of(assignment.rootId()).cluster();
-        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(BEAN));
+        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.START_APPLICATIONS));
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
         List<Application> order =
                 new ArrayList<>(nodes.scope(assignment.rootId()).remainingApplications());
@@ -68,8 +67,12 @@ final class StartApplications implements Step {
     }
 
     private Optional<Outcome> start(Assignment assignment, Application application, List<Target> targets) {
-        ApplicationRounds.Round round =
-                rounds.next(assignment, Verb.START, application, targets, due -> plans.require(assignment, BEAN));
+        ApplicationRounds.Round round = rounds.next(
+                assignment,
+                Verb.START,
+                application,
+                targets,
+                due -> plans.require(assignment, SharedSteps.START_APPLICATIONS));
         records.started(
                 assignment.rootId(),
                 round.where(State.DONE).stream()

@@ -24,8 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SwitchOnHosts implements Step {
 
-    static final String BEAN = "switchOnHosts";
-
     /** The two steps at which a person can skip a host. */
     static final Set<String> PHASE = Set.of(Step.beanOf(SwitchOnHosts.class), Step.beanOf(WaitUntilHostsAnswer.class));
 
@@ -50,7 +48,7 @@ final class SwitchOnHosts implements Step {
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.require(assignment, BEAN);
+        plans.require(assignment, SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
         chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();

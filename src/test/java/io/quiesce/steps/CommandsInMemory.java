@@ -68,7 +68,7 @@ final class CommandsInMemory {
     void answer(Failure failure, String choice) {
         AnsweredTask task = new AnsweredTask(
                 RUN, RUN, UUID.randomUUID().toString(), "Task_ResolveFailure", Question.RESOLVE_FAILURE);
-        DecisionScope scope = new DecisionScope(RunCommand.BEAN, Set.copyOf(failure.objects()), Set.of());
+        DecisionScope scope = new DecisionScope(SharedSteps.RUN_COMMAND, Set.copyOf(failure.objects()), Set.of());
         decisions.record(new Answer(task, "olga", choice, "", "{}", scope, Optional.empty()));
     }
 }

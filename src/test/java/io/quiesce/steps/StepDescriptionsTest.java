@@ -149,7 +149,7 @@ class StepDescriptionsTest {
             read.addAll(Set.of("cluster", "reason"));
         }
 
-        if (bean.equals(ActByCommand.BEAN)) {
+        if (bean.equals(SharedSteps.ACT_BY_COMMAND)) {
             read.retainAll(ActByCommand.OF_CALL);
         }
 

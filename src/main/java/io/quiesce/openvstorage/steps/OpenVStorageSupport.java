@@ -24,8 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OpenVStorageSupport implements StackSupport {
 
-    static final String RESTART = "open-vstorage-restart";
-
     private static final Map<String, StartSetting> SHUTDOWN_SETTINGS = Map.ofEntries(
             Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
             Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT),
@@ -37,7 +35,7 @@ public final class OpenVStorageSupport implements StackSupport {
 
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
             Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
-            Map.entry(RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
+            Map.entry(SurveyedRestart.RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
             Map.entry("open-vstorage-health-check", Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
             Map.entry("open-vstorage-stop-server", SERVER_SETTINGS));
 

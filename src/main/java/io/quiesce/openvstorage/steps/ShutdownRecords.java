@@ -6,7 +6,6 @@ import io.quiesce.steps.RecordPerRun;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.RunMemos;
-import io.quiesce.work.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Stores each run's {@link ShutdownRecord}, and works out which stops the next restart undoes. */
@@ -28,11 +26,9 @@ final class ShutdownRecords {
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
-    /** What people skip at these steps is left out of the flush and of the power-off. */
-    private static final Set<String> LEAVING_OUT = Stream.concat(
-                    FlushPhase.STEPS.stream(),
-                    Stream.of(Step.beanOf(PowerOffNodes.class), Step.beanOf(WaitUntilDown.class)))
-            .collect(Collectors.toUnmodifiableSet());
+    /** What people skip at the steps with these bean names is left out of the flush and of the power-off. */
+    private static final Set<String> LEAVING_OUT =
+            Set.of("beginFlush", "sampleFlush", "deleteSnapshots", "powerOffNodes", "waitUntilDown");
 
     private final RunMemos memos;
     private final Decisions decisions;

@@ -12,13 +12,15 @@ import java.util.Set;
 /** The result of the survey before a restart: the plan, and the findings to read before approving it. */
 record SurveyedRestart(RestartPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
 
+    static final String RESTART = "open-vstorage-restart";
+
     SurveyedRestart {
         findings = List.copyOf(findings);
     }
 
     /** Returns the keys of the problems from before the shutdown, which are left alone. Only a restart knows any. */
     static Set<String> oldProblems(ApprovedPlan plans, Lease lease) {
-        if (!Originals.isOf(lease.runbook(), OpenVStorageSupport.RESTART)) {
+        if (!Originals.isOf(lease.runbook(), RESTART)) {
             return Set.of();
         }
         return Set.copyOf(plans.of(lease.rootId(), SurveyedRestart.class).plan().known());

@@ -60,4 +60,9 @@ public record DrawnAct(
     public DrawnAct with(Map<String, String> given) {
         return new DrawnAct(process, path, name, step, given, placement, stage, after);
     }
+
+    /** The ids of process and element, which together name a step within a runbook and its phases. */
+    public String qualifiedId() {
+        return process + "/" + element();
+    }
 }

@@ -60,7 +60,7 @@ final class FixedValues {
             Located<?> where = new Located<>(diagram, element);
             // the inputs of a step are local to its task, and are checked there
             if (element instanceof Activity && !(element instanceof ServiceTask)) {
-                Diagram.inputs(element).forEach((name, input) -> ParameterRules.text(input)
+                Diagram.inputs(element).forEach((name, input) -> StepTask.text(input)
                         .ifPresent(text -> add(given, name, text, where)));
             }
             Diagram.outputs(element)

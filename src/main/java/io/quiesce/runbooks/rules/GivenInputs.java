@@ -59,6 +59,10 @@ record GivenInputs(Located<?> where, StepDescription step, Map<StepInput, String
 
     /** @param why a sentence without its full stop */
     Breach refused(String why) {
-        return ParameterRules.refused(where, why);
+        return refused(where, why);
+    }
+
+    static Breach refused(Located<?> where, String why) {
+        return where.breach(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
     }
 }

@@ -116,7 +116,7 @@ record Lengths(String file, String elementId, List<Breach> breaches) {
     private void checkVariables(Contents contents, FlowElement element) {
         Diagram.inputs(element).forEach((name, input) -> {
             if (!isRefusedByStep(contents, element, input)) {
-                checkVariable(name, ParameterRules.text(input).orElse(null));
+                checkVariable(name, StepTask.text(input).orElse(null));
             }
         });
         Diagram.outputs(element).forEach(output -> checkVariable(output.getCamundaName(), output.getTextContent()));

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
 final class ParameterRules {
@@ -40,18 +39,14 @@ final class ParameterRules {
                 (diagram, input, value) -> input.refusal(value).or(() -> takenName(contents, input, value.strip()));
         CommandRules commands = new CommandRules(contents);
         return Stream.of(
-                        refusedInputs(contents, ofOne).map(input -> refused(input.where(), input.why())),
+                        refusedInputs(contents, ofOne).map(input -> GivenInputs.refused(input.where(), input.why())),
                         GivenInputs.in(contents).flatMap(given -> Stream.of(
                                         expressionsInCall(given),
                                         given.step().check().refusal(given.constants()).map(given::refused).stream(),
                                         commands.breaches(given))
                                 .flatMap(Function.identity())),
-                        drainLimits(contents).map(input -> refused(input.where(), input.why())))
+                        drainLimits(contents).map(input -> GivenInputs.refused(input.where(), input.why())))
                 .flatMap(Function.identity());
-    }
-
-    static Breach refused(Located<?> where, String why) {
-        return where.breach(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
     }
 
     /** A step reads the inputs of a call as they are written, so the value of an expression would never reach it. */
@@ -147,12 +142,5 @@ final class ParameterRules {
             }
         }
         return refused.stream();
-    }
-
-    /** The text of a parameter; none if it is a script, a list or a map. */
-    static Optional<String> text(ModelElementInstance input) {
-        return input.getDomElement().getChildElements().isEmpty()
-                ? Optional.of(input.getTextContent())
-                : Optional.empty();
     }
 }

@@ -41,7 +41,7 @@ public final class RunbookRules implements DeploymentRules {
                 ReviewedException.in(contents.diagrams().values());
         Predicate<Breach> counts = breach -> exceptions.stream().noneMatch(exception -> exception.allows(breach));
         List<Breach> breaches = Stream.of(Rule.values())
-                .flatMap(rule -> rule.breaches(contents))
+                .flatMap(rule -> check(rule, contents))
                 .filter(counts)
                 .toList();
         return Stream.concat(
@@ -50,6 +50,61 @@ public final class RunbookRules implements DeploymentRules {
                 .distinct()
                 .sorted(Comparator.comparing(Breach::file))
                 .toList();
+    }
+
+    private static Stream<Breach> check(Rule rule, Contents contents) {
+        return switch (rule) {
+            case UNREADABLE_FILE -> contents.read().breaches().stream();
+            case TENANT_GIVEN -> Contents.tenant(contents);
+            case NO_RUNBOOK -> CallRules.noRunbook(contents);
+            case STARTABLE_PHASE -> ProcessRules.startablePhase(contents);
+            case UNKNOWN_RUNBOOK -> ProcessRules.unknownRunbook(contents);
+            case UNCALLED_PHASE -> CallRules.uncalledPhase(contents);
+            case MISSING_PROCESS -> CallRules.missingProcess(contents);
+            case CALL_BINDING -> CallRules.callBinding(contents);
+            case HISTORY_TIME_TO_LIVE -> ProcessRules.historyTimeToLive(contents);
+            case TEXT_TOO_LONG -> Lengths.textTooLong(contents);
+            case UNKNOWN_STEP -> StepRules.unknownStep(contents);
+            case FOREIGN_CODE -> MarkupRules.foreignCode(contents);
+            case ASYNC_BEFORE -> StepRules.asyncBefore(contents);
+            case UNKNOWN_PARAMETER -> contents.stepTasks().flatMap(ParameterRules::unknownParameter);
+            case MISSING_PARAMETER -> VariableRules.missingParameter(contents);
+            case REFUSED_VALUE -> ParameterRules.refusedValue(contents);
+            case UNKNOWN_NODES -> ParameterRules.unknownNodes(contents);
+            case BROKEN_EXPRESSION -> ExpressionRules.brokenExpression(contents);
+            case BROKEN_TIMER -> Timers.brokenTimer(contents);
+            case UNDEFINED_VARIABLE -> VariableRules.undefinedVariable(contents);
+            case UNKNOWN_OUTCOME -> Outcomes.unknownOutcome(contents);
+            case ABANDONMENT_IGNORED -> Abandonment.ignored(contents);
+            case UNCAUGHT_ERROR -> ErrorRules.uncaughtError(contents);
+            case UNKNOWN_ERROR -> ErrorRules.unknownError(contents);
+            case ENDLESS_WAIT -> contents.all().flatMap(WaitRules::endlessWait);
+            case LEASE_NOT_FIRST ->
+                contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst);
+            case SECOND_ABORT_HANDLER ->
+                contents.all().filter(ProcessRules::isRunbook).flatMap(AbortRules::secondHandler);
+            case BROKEN_EXCEPTION -> contents.all().flatMap(ReviewedException::broken);
+            case DECISION_NOT_LOCAL -> ProcessRules.decisionNotLocal(contents);
+            case QUESTION_MISFIT -> ProcessRules.questionMisfit(contents);
+            case MISSING_FORM -> FormRules.missingForm(contents);
+            case START_FORM_MISFIT -> FormRules.startFormMisfit(contents);
+            case FORM_REFERENCE -> FormRules.formReference(contents);
+            case CHOICES_NOT_OFFERED -> FormRules.choicesNotOffered(contents);
+            case FIELD_NOT_SHOWN -> contents.forms().stream().flatMap(FormRules::fieldNotShown);
+            case TEXT_WITHOUT_LIMIT -> contents.forms().stream().flatMap(FormRules::textWithoutLimit);
+            // Safety follows every path once, for all of these
+            case PLAN_NOT_APPROVED,
+                    FORCE_NOT_CONFIRMED,
+                    STEP_TOO_EARLY,
+                    STEP_WITHOUT_ITS_END,
+                    DONE_UNSEEN,
+                    ANSWERS_NOT_TOLD_APART,
+                    TOO_MANY_PATHS -> Stream.empty();
+            // SizeCheck, LimitRules and WorkBudget come before all other rules
+            case LIMIT_EXCEEDED -> Stream.empty();
+            // EngineFaults needs a running engine
+            case REFUSED_BY_ENGINE -> Stream.empty();
+        };
     }
 
     /** In a refused value, the shell's <code>${name}</code> looks like an expression of the engine. */

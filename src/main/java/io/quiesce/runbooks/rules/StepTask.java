@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** A service task, with the diagram that holds it and the step that it runs. */
 record StepTask(Diagram diagram, ServiceTask task, StepDescription step) {
@@ -18,11 +19,18 @@ record StepTask(Diagram diagram, ServiceTask task, StepDescription step) {
     Map<StepInput, String> filledInputs() {
         Map<StepInput, String> filled = new LinkedHashMap<>();
         Diagram.inputs(task).forEach((name, parameter) -> {
-            Optional<String> text = ParameterRules.text(parameter).filter(value -> !value.isBlank());
+            Optional<String> text = text(parameter).filter(value -> !value.isBlank());
             if (text.isPresent()) {
                 step.input(name).ifPresent(input -> filled.put(input, text.get()));
             }
         });
         return filled;
+    }
+
+    /** The text of a parameter; none if it is a script, a list or a map. */
+    static Optional<String> text(ModelElementInstance input) {
+        return input.getDomElement().getChildElements().isEmpty()
+                ? Optional.of(input.getTextContent())
+                : Optional.empty();
     }
 }

@@ -45,7 +45,7 @@ final class Values {
         }
 
         private static String text(ModelElementInstance parameter) {
-            return ParameterRules.text(parameter).orElse("").strip();
+            return StepTask.text(parameter).orElse("").strip();
         }
     }
 

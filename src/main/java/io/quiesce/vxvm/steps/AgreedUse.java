@@ -2,7 +2,6 @@ package io.quiesce.vxvm.steps;
 
 import io.quiesce.steps.DrainRow;
 import io.quiesce.transcript.Decision;
-import io.quiesce.work.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,10 +16,7 @@ record AgreedUse(Optional<String> confirmedBy, Set<String> holders) {
     private static final AgreedUse NONE = new AgreedUse(Optional.empty(), Set.of());
 
     /** A retry of these steps starts the drain again, and ends the earlier consent. */
-    private static final Set<String> CLOSING = Set.of(
-            Step.beanOf(SampleOpenVolumes.class),
-            Step.beanOf(UnmountFileSystems.class),
-            Step.beanOf(ProveVolumesClosed.class));
+    private static final Set<String> CLOSING = Set.of("sampleOpenVolumes", "unmountFileSystems", "proveVolumesClosed");
 
     /** @param decisions the decisions of the run, oldest first */
     static AgreedUse of(List<Decision> decisions) {

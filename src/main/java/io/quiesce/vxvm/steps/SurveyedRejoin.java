@@ -7,6 +7,8 @@ import java.util.List;
 /** The result of the survey before a rejoin. */
 record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
 
+    static final String REJOIN = "vxvm-rejoin";
+
     SurveyedRejoin {
         findings = List.copyOf(findings);
     }

@@ -26,7 +26,7 @@ final class TakenFromNode {
     NodeToRestore of(Assignment assignment) {
         Lease lease = leases.ofRun(assignment.rootId());
         Target node = new Target(lease.cluster(), lease.setting("node"));
-        if (!Originals.isOf(lease.runbook(), VxvmSupport.REJOIN)) {
+        if (!Originals.isOf(lease.runbook(), SurveyedRejoin.REJOIN)) {
             LeavePlan own = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
             return new NodeToRestore(node, own.host(), records.of(assignment.rootId()));
         }

@@ -23,8 +23,6 @@ import org.springframework.stereotype.Component;
 @Component
 public final class VxvmSupport implements StackSupport {
 
-    static final String REJOIN = "vxvm-rejoin";
-
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
             Map.of(
@@ -34,7 +32,7 @@ public final class VxvmSupport implements StackSupport {
                     StartSetting.NODE,
                     "serviceGroups",
                     StartSetting.choice("serviceGroups", "switch", "offline", "switch")),
-            REJOIN,
+            SurveyedRejoin.REJOIN,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
             "vxvm-assess-recovery",
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT));
