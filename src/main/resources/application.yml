@@ -32,7 +32,7 @@ spring:
     hikari:
       # the engine's 8 threads, our own steps' short transactions and the pages
       maximum-pool-size: 24
-      exception-override-class-name: io.quiesce.work.ClosedDatabase
+      exception-override-class-name: io.quiesce.database.ClosedDatabase
   task:
     scheduling:
       pool:

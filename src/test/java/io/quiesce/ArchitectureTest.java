@@ -26,8 +26,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
@@ -80,8 +82,17 @@ class ArchitectureTest {
 
     static Stream<Knowledge> knowledge() {
         return Stream.of(
-                new Knowledge("basics", List.of(), List.of(), "every package may use it"),
-                new Knowledge("json", List.of(), List.of(JACKSON), "every package that knows Jackson may use it"),
+                new Knowledge("basics", List.of(), List.of(JACKSON), "every package may use it"),
+                new Knowledge(
+                        "database",
+                        List.of(),
+                        List.of(
+                                "org.camunda.bpm.engine",
+                                "com.zaxxer.hikari..",
+                                "org.flywaydb.core..",
+                                "org.slf4j..",
+                                "org.springframework.."),
+                        "it judges a database by its contents and its errors alone"),
                 new Knowledge(
                         "command",
                         List.of(),
@@ -149,7 +160,7 @@ class ArchitectureTest {
                                 "org.springframework.transaction.."),
                         "who holds a cluster depends on which runs exist and on nothing that a run does"),
                 new Knowledge(
-                        "work",
+                        "execution",
                         List.of("command", "transcript"),
                         List.of(
                                 "org.camunda.bpm.engine..",
@@ -172,7 +183,7 @@ class ArchitectureTest {
                                 "power",
                                 "runbooks",
                                 "transcript",
-                                "work"),
+                                "execution"),
                         OF_STEPS,
                         "a step is a verb: no wire, no SQL, no web; and what all stacks share knows none of them"),
                 new Knowledge(
@@ -188,7 +199,7 @@ class ArchitectureTest {
                                 "runbooks",
                                 "steps",
                                 "transcript",
-                                "work"),
+                                "execution"),
                         OF_STEPS,
                         "a stack knows itself and no other"),
                 new Knowledge(
@@ -204,12 +215,12 @@ class ArchitectureTest {
                                 "steps",
                                 "transcript",
                                 "vxvm",
-                                "work"),
+                                "execution"),
                         OF_STEPS,
                         "a stack knows itself and no other"),
                 new Knowledge(
                         "runbooks",
-                        List.of("command", "inventory", "lease", "plan", "transcript", "work"),
+                        List.of("command", "inventory", "lease", "plan", "transcript", "execution"),
                         List.of(
                                 "org.camunda..",
                                 "org.joda.time..",
@@ -233,8 +244,8 @@ class ArchitectureTest {
                                 "org.w3c.dom.."),
                         "it does the same for every diagram, so it knows no step"),
                 new Knowledge(
-                        "notices",
-                        List.of("plan", "runbooks.files", "transcript", "work"),
+                        "notifications",
+                        List.of("plan", "runbooks.files", "transcript", "execution"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",
@@ -244,18 +255,18 @@ class ArchitectureTest {
                                 "org.springframework.."),
                         "it tells what others know of a run, and does nothing to it"),
                 new Knowledge(
-                        "advance",
+                        "powerfailure",
                         List.of(
                                 "command",
                                 "inventory",
                                 "lease",
-                                "notices",
+                                "notifications",
                                 "plan",
                                 "power",
                                 "runbooks",
                                 "steps",
                                 "transcript",
-                                "work"),
+                                "execution"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.slf4j..",
@@ -278,8 +289,8 @@ class ArchitectureTest {
                                 "org.springframework.."),
                         "who may do what is told from people and groups alone"),
                 new Knowledge(
-                        "watch",
-                        List.of("command", "inventory", "runbooks", "work"),
+                        "metrics",
+                        List.of("command", "inventory", "runbooks", "execution"),
                         List.of(
                                 "io.prometheus.metrics..",
                                 "org.springframework.boot.actuate.health..",
@@ -305,23 +316,24 @@ class ArchitectureTest {
     @ParameterizedTest
     @MethodSource("knowledge")
     void aPackageKnowsOnlyWhatItMay(Knowledge knowledge) {
-        // the steps of a stack have a rule of their own
-        String itself = "io.quiesce." + knowledge.of()
-                + (List.of("openvstorage", "vxvm").contains(knowledge.of()) ? "" : "..");
+        String itself = "io.quiesce." + knowledge.of() + "..";
         Set<String> allowed = new LinkedHashSet<>(JDK);
         allowed.add(itself);
         knowledge.ours().forEach(name -> allowed.add("io.quiesce." + name + ".."));
         allowed.addAll(knowledge.libraries());
         if (!knowledge.of().equals("lab")) {
             allowed.add("io.quiesce.basics");
-            if (allowed.contains(JACKSON)) {
-                allowed.add("io.quiesce.json");
-            }
+        }
+        if (knowledge.ours().contains("execution") || knowledge.of().equals("execution")) {
+            allowed.add("io.quiesce.database");
         }
 
         ArchRule rule = classes()
                 .that()
                 .resideInAPackage(itself)
+                .and()
+                // the steps of a stack have a rule of their own
+                .resideOutsideOfPackage("io.quiesce." + knowledge.of() + ".steps..")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(allowed.toArray(String[]::new))
                         .or(describe("are arrays of the JDK's", a -> a.getBaseComponentType()
@@ -348,11 +360,12 @@ class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackages(
                         "io.quiesce..steps..",
-                        "io.quiesce.work..",
+                        "io.quiesce.database..",
+                        "io.quiesce.execution..",
                         "io.quiesce.runbooks..",
                         "io.quiesce.runs..",
-                        "io.quiesce.notices..",
-                        "io.quiesce.advance..",
+                        "io.quiesce.notifications..",
+                        "io.quiesce.powerfailure..",
                         "io.quiesce.access..",
                         "io.quiesce.lease..")
                 .should()
@@ -369,14 +382,15 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.quiesce..")
                 .and()
                 .resideOutsideOfPackages(
+                        "io.quiesce.database..",
                         "io.quiesce.transcript..",
-                        "io.quiesce.work..",
+                        "io.quiesce.execution..",
                         "io.quiesce.lease..",
                         "io.quiesce.runbooks..",
-                        "io.quiesce.notices..",
-                        "io.quiesce.advance..",
+                        "io.quiesce.notifications..",
+                        "io.quiesce.powerfailure..",
                         "io.quiesce.runs..",
-                        "io.quiesce.watch..")
+                        "io.quiesce.metrics..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.sql..", "javax.sql..", "org.springframework.jdbc..")
@@ -425,10 +439,10 @@ class ArchitectureTest {
 
     @Test
     void whatIsDecidedIsDecidedByFieldsAndNotByTheWordsOfAMessage() throws IOException {
-        assertThat(readersOf("io.quiesce.work.Failure"))
+        assertThat(readersOf("io.quiesce.execution.api.Failure"))
                 .as("who hands the text of a failure on to the engine")
                 .containsExactlyInAnyOrder("StepBehavior", "StepRefused");
-        assertThat(readersOf("io.quiesce.runs.ListedNote"))
+        assertThat(readersOf("io.quiesce.runs.evidence.ListedNote"))
                 .as("notes are shown, as JSON")
                 .isEmpty();
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
@@ -471,6 +485,19 @@ class ArchitectureTest {
     @Test
     void packagesKnowEachOtherInOneDirection() {
         slices().matching("io.quiesce.(*)..").should().beFreeOfCycles().check(PRODUCT);
+        slices().matching("io.quiesce.(**)").should().beFreeOfCycles().check(PRODUCT);
+    }
+
+    @Test
+    void noPackageHasMoreThanThirtyFiles() throws IOException {
+        try (Stream<Path> files = Files.walk(Path.of("src"))) {
+            Map<Path, Long> sizes = files.filter(file -> file.toString().endsWith(".java"))
+                    .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
+
+            assertThat(sizes).hasSizeGreaterThan(50).allSatisfy((folder, size) -> assertThat(size)
+                    .as("files in %s", folder)
+                    .isLessThanOrEqualTo(30));
+        }
     }
 
     @Test
@@ -489,9 +516,11 @@ class ArchitectureTest {
 
     @Test
     void everyPackageSaysWhatItIsForAndThatNothingIsNull() {
-        assertThat(ourPackages()).isNotEmpty().allSatisfy(found -> assertThat(found.isAnnotatedWith(NullMarked.class))
-                .as(found.getName() + " is @NullMarked in its package-info")
-                .isTrue());
+        assertThat(PRODUCT.getPackage("io.quiesce").getSubpackagesInTree())
+                .hasSizeGreaterThan(50)
+                .allSatisfy(found -> assertThat(found.isAnnotatedWith(NullMarked.class))
+                        .as(found.getName() + " is @NullMarked in its package-info")
+                        .isTrue());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quiesce;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.work.ToldSteps;
+import io.quiesce.execution.api.ToldSteps;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;

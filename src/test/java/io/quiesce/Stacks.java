@@ -1,7 +1,7 @@
 package io.quiesce;
 
 import io.quiesce.inventory.Stack;
-import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.vxvm.Vxvm;
 import java.util.List;
 

@@ -1,5 +1,10 @@
 package io.quiesce.lab;
 
+import io.quiesce.lab.bmc.ControllerAccess;
+import io.quiesce.lab.state.DirectoryLock;
+import io.quiesce.lab.state.KeyFiles;
+import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +62,7 @@ public final class Lab implements AutoCloseable {
     }
 
     /** As {@link #start(Path, LabOptions)}, with the programs and clusters of another resource folder. */
-    static Lab start(Path directory, LabOptions options, String resources) {
+    public static Lab start(Path directory, LabOptions options, String resources) {
         Path real;
         try {
             real = Files.createDirectories(directory).toRealPath();
@@ -132,7 +137,7 @@ public final class Lab implements AutoCloseable {
         return List.copyOf(clusters);
     }
 
-    Optional<LabCluster> cluster(String name) {
+    public Optional<LabCluster> cluster(String name) {
         return clusters.stream().filter(c -> c.name().equals(name)).findFirst();
     }
 

@@ -2,6 +2,8 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.StateFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A pretended cluster: its nodes, in the order of its definition, and the directory with its state. */
-final class LabCluster {
+public final class LabCluster {
 
     private final Lab lab;
     private final Path directory;
@@ -68,7 +70,7 @@ final class LabCluster {
         return List.copyOf(nodes);
     }
 
-    Optional<LabNode> node(String wanted) {
+    public Optional<LabNode> node(String wanted) {
         return nodes.stream().filter(n -> n.name().equals(wanted)).findFirst();
     }
 

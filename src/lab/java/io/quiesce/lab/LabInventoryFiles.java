@@ -2,6 +2,9 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.lab.bmc.ControllerAccess;
+import io.quiesce.lab.state.KeyFiles;
+import io.quiesce.lab.state.LabFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

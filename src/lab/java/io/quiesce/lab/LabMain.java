@@ -1,5 +1,6 @@
 package io.quiesce.lab;
 
+import io.quiesce.lab.state.LabFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,15 @@ package io.quiesce.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.lab.bmc.ControlledMachine;
+import io.quiesce.lab.bmc.ControllerJournal;
+import io.quiesce.lab.state.Faults;
+import io.quiesce.lab.state.Journal;
+import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.LabPowerState;
+import io.quiesce.lab.state.PortMode;
+import io.quiesce.lab.state.PowerFile;
+import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * <p>The state is stored in the node's directory. The lab calls {@link #look} often to apply changes that depend on
  * time. Thread-safe.
  */
-final class LabNode implements ControlledMachine {
+public final class LabNode implements ControlledMachine {
 
     private static final Logger log = LoggerFactory.getLogger(LabNode.class);
     private static final double BOOT_MILLIS = 10_000;
@@ -65,7 +74,7 @@ final class LabNode implements ControlledMachine {
         return cluster() + "/" + name();
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
@@ -73,15 +82,15 @@ final class LabNode implements ControlledMachine {
         return directory.resolve("home");
     }
 
-    int port() {
+    public int port() {
         return server.port().number();
     }
 
-    int controllerPort() {
+    public int controllerPort() {
         return controller.port().number();
     }
 
-    ControllerJournal controllerJournal() {
+    public ControllerJournal controllerJournal() {
         return controller.journal();
     }
 
@@ -89,7 +98,7 @@ final class LabNode implements ControlledMachine {
         return controller.port().isOpen();
     }
 
-    Journal journal() {
+    public Journal journal() {
         return journal;
     }
 
@@ -102,17 +111,17 @@ final class LabNode implements ControlledMachine {
         return StateFile.read(directory.resolve("node.json")).path("role").asText();
     }
 
-    List<ObjectNode> effects() {
+    public List<ObjectNode> effects() {
         return StateFile.readLines(directory.resolve("effects.jsonl"));
     }
 
     /** Whether the system runs: {@code on} or {@code off}. Synchronized, so that the port already matches. */
-    synchronized String power() {
+    public synchronized String power() {
         return StateFile.read(directory.resolve("power.json")).path("power").asText("on");
     }
 
     /** Whether the node is shutting down or booting. */
-    boolean isChanging() {
+    public boolean isChanging() {
         ObjectNode now = StateFile.read(directory.resolve("power.json"));
         return now.path("goingDownAt").isNumber() || now.path("bootingUntil").isNumber();
     }
@@ -256,7 +265,7 @@ final class LabNode implements ControlledMachine {
     }
 
     /** Switching on takes the time of a boot. Switching off is immediate. */
-    void switchPower(boolean on) {
+    public void switchPower(boolean on) {
         if (on) {
             powerOn();
         } else {

@@ -3,6 +3,8 @@ package io.quiesce.lab;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.lab.state.Journal;
+import io.quiesce.lab.state.StateFile;
 import java.util.List;
 
 /** Builds the JSON views of the lab from its state files. */

@@ -1,5 +1,6 @@
 package io.quiesce.lab;
 
+import io.quiesce.lab.state.LabFailure;
 import java.io.Closeable;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

@@ -1,5 +1,7 @@
 package io.quiesce.lab;
 
+import io.quiesce.lab.state.KeyFiles;
+import io.quiesce.lab.state.LabPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;

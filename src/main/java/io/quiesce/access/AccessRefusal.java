@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import org.springframework.http.MediaType;
 
 /** A refusal in the shape that the engine's REST interface uses: {@code {"type", "message"}}. */
-final class AccessRefusal {
+public final class AccessRefusal {
 
     private AccessRefusal() {}
 
     /** Type and message are our own texts: letters, digits, spaces and punctuation, nothing that JSON would escape. */
-    static void write(HttpServletResponse response, int status, String type, String message) throws IOException {
+    public static void write(HttpServletResponse response, int status, String type, String message) throws IOException {
         response.setStatus(status);
         response.setContentType(MediaType.APPLICATION_JSON_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());

@@ -12,4 +12,4 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param loginsFile the file that receives new passwords; null to print them
  */
 @ConfigurationProperties("quiesce")
-record AccessSettings(boolean lab, boolean resetAdmin, @Nullable Path loginsFile) {}
+public record AccessSettings(boolean lab, boolean resetAdmin, @Nullable Path loginsFile) {}

@@ -12,14 +12,14 @@ import org.camunda.bpm.engine.task.TaskQuery;
  *
  * <p>Without it Tasklist shows an empty page. It refreshes by itself; the default does not.
  */
-final class AllTasks {
+public final class AllTasks {
 
     private static final String NAME = "All tasks";
 
     private AllTasks() {}
 
     /** Creates or updates the Tasklist filter and returns its id. */
-    static String establish(FilterService filters, TaskService tasks) {
+    public static String establish(FilterService filters, TaskService tasks) {
         Filter filter = filters.createTaskFilterQuery().filterName(NAME).list().stream()
                 .findFirst()
                 .orElseGet(() -> filters.newTaskFilter(NAME));

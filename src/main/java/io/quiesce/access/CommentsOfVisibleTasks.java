@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Hides a task's comments and attachments from people who may not see the task. Camunda 7.24 checks that for the
  * lists, but hands out a single one to anybody who knows its id (CVE-2026-109431).
  */
-final class CommentsOfVisibleTasks extends AbstractProcessEnginePlugin {
+public final class CommentsOfVisibleTasks extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {

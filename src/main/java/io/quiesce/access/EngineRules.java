@@ -27,7 +27,7 @@ import org.camunda.bpm.engine.repository.Deployment;
  *   <li>Only administrators may start a runbook in the middle, which could skip the approval.
  * </ul>
  */
-final class EngineRules extends AbstractProcessEnginePlugin {
+public final class EngineRules extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {

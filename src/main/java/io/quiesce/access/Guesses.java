@@ -17,9 +17,9 @@ import java.util.function.LongSupplier;
  * <p>Each waiting attempt holds one of the web server's 200 threads. Their number is therefore limited, in total and
  * per address. Half of the places are kept for addresses that have none, so a few guessers cannot take them all.
  */
-final class Guesses {
+public final class Guesses {
 
-    static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
+    public static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);

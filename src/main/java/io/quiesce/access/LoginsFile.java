@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The file is created at the first write. Only the user of Quiesce and root can read it.
  */
-final class LoginsFile extends OutputStream {
+public final class LoginsFile extends OutputStream {
 
     private static final Logger log = LoggerFactory.getLogger(LoginsFile.class);
 
@@ -31,7 +31,7 @@ final class LoginsFile extends OutputStream {
     }
 
     /** Returns a stream to the file, or standard output if {@code file} is null. */
-    static PrintStream orTerminal(@Nullable Path file) {
+    public static PrintStream orTerminal(@Nullable Path file) {
         return file == null ? System.out : new PrintStream(new LoginsFile(file), false, StandardCharsets.UTF_8);
     }
 

@@ -23,7 +23,7 @@ import org.springframework.web.util.ContentCachingResponseWrapper;
  * Sets the counts in Camunda's statistics to 0 for users who may not look at runs. Camunda shows the counts to every
  * user who may read a diagram. The lists stay, because Cockpit needs them to show the diagrams.
  */
-final class NumbersOfRuns extends OncePerRequestFilter {
+public final class NumbersOfRuns extends OncePerRequestFilter {
 
     private static final Pattern STATISTICS = Pattern.compile(".*/(process-definition/statistics|metrics(/.*)?)");
     private static final Pattern NUMBERS =
@@ -32,7 +32,7 @@ final class NumbersOfRuns extends OncePerRequestFilter {
     private final IdentityService identities;
     private final AuthorizationService authorizations;
 
-    NumbersOfRuns(IdentityService identities, AuthorizationService authorizations) {
+    public NumbersOfRuns(IdentityService identities, AuthorizationService authorizations) {
         this.identities = identities;
         this.authorizations = authorizations;
     }

@@ -26,7 +26,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
  *
  * <p>The engine checks the password for every kind of login: our login page, Tasklist, Cockpit and Basic.
  */
-final class PasswordRules extends AbstractProcessEnginePlugin {
+public final class PasswordRules extends AbstractProcessEnginePlugin {
 
     static final int SHORTEST = 8;
 

@@ -17,7 +17,7 @@ import org.camunda.bpm.engine.identity.User;
  * <p>The lab has a login for each group, with a public password. Outside the lab, a missing administrator is created
  * with a random password that is printed once. If a lab has used the database, its public passwords are replaced first.
  */
-final class People {
+public final class People {
 
     static final String LAB_PASSWORD = "lab";
 
@@ -36,7 +36,7 @@ final class People {
     private final PrintStream out;
     private final SecureRandom random = new SecureRandom();
 
-    People(IdentityService identities, ManagementService management, PrintStream out) {
+    public People(IdentityService identities, ManagementService management, PrintStream out) {
         this.identities = identities;
         this.management = management;
         this.out = out;
@@ -47,7 +47,7 @@ final class People {
      *
      * @param resetAdmin gives {@code admin} the lab's password, whatever it has now
      */
-    void establishLab(boolean resetAdmin) {
+    public void establishLab(boolean resetAdmin) {
         List<String> made = new ArrayList<>(labLogins());
         for (WorkGroup group : WorkGroup.values()) {
             String id = group == WorkGroup.ADMINISTRATOR ? ADMIN : group.id();
@@ -69,7 +69,7 @@ final class People {
      *
      * @param resetAdmin gives {@code admin} a new password, because the old one is lost
      */
-    void establishAdministrator(boolean resetAdmin) {
+    public void establishAdministrator(boolean resetAdmin) {
         List<String> fromLab = labLogins();
         fromLab.forEach(this::shutOut);
         if (!fromLab.isEmpty()) {

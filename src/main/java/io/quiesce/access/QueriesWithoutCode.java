@@ -12,7 +12,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.FilterEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.FilterManager;
 
 /** Applies the {@link ExpressionCheck} before the engine runs a query or a filter, and before it saves a filter. */
-final class QueriesWithoutCode extends AbstractProcessEnginePlugin {
+public final class QueriesWithoutCode extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {

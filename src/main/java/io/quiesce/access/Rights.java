@@ -22,17 +22,17 @@ import org.camunda.bpm.engine.identity.Group;
  * <p>Rights added to one of these groups are revoked at the next startup; use a separate group for further rights. The
  * engine's grants for single tasks are left alone.
  */
-final class Rights {
+public final class Rights {
 
     private final IdentityService identities;
     private final AuthorizationService authorizations;
 
-    Rights(IdentityService identities, AuthorizationService authorizations) {
+    public Rights(IdentityService identities, AuthorizationService authorizations) {
         this.identities = identities;
         this.authorizations = authorizations;
     }
 
-    void establish() {
+    public void establish() {
         for (WorkGroup group : WorkGroup.values()) {
             establishGroup(group.id(), group.title());
             group.grants().forEach(grant -> establish(group, grant));
@@ -40,7 +40,7 @@ final class Rights {
         }
     }
 
-    void establishGroup(String id, String title) {
+    public void establishGroup(String id, String title) {
         if (identities.createGroupQuery().groupId(id).count() == 0) {
             Group group = identities.newGroup(id);
             group.setName(title);
@@ -50,7 +50,7 @@ final class Rights {
     }
 
     /** Lets everybody read a filter, also people who are in none of our groups. */
-    void letEverybodyRead(String filterId) {
+    public void letEverybodyRead(String filterId) {
         long grants = authorizations
                 .createAuthorizationQuery()
                 .authorizationType(AUTH_TYPE_GLOBAL)

@@ -28,7 +28,7 @@ import org.camunda.bpm.engine.authorization.UserOperationLogCategoryPermissions;
  * task or write its variables directly. Every user may change their own profile and password. The right to read the
  * history of all runbooks includes the engine's operation log, which also shows the actions of administrators.
  */
-enum WorkGroup {
+public enum WorkGroup {
 
     /** Starts runbooks, works on tasks, follows the runs. */
     OPERATOR(
@@ -100,7 +100,7 @@ enum WorkGroup {
     }
 
     /** The group's id in the engine, and the name by which diagrams call it. */
-    String id() {
+    public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 

@@ -1,7 +1,7 @@
 /**
- * Hashes, background threads and durations in words.
+ * Hashes, JSON, background threads and durations in words.
  *
- * <p>Every package may use these, so this package depends only on the JDK.
+ * <p>Every package may use these, so this package depends only on the JDK and Jackson.
  */
 @NullMarked
 package io.quiesce.basics;

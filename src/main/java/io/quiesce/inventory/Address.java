@@ -27,7 +27,7 @@ public final class Address {
         return canonical(one).orElse(one).equals(canonical(other).orElse(other));
     }
 
-    static boolean isIpv4(String text) {
+    public static boolean isIpv4(String text) {
         return IPV4.matcher(text).matches();
     }
 
@@ -35,7 +35,7 @@ public final class Address {
      * Returns one spelling for all ways to write an address; empty if the text is invalid. Text made only of digits and
      * dots must be an IPv4 address, because no host has such a name.
      */
-    static Optional<String> canonical(String text) {
+    public static Optional<String> canonical(String text) {
         if (text.contains(":")) {
             String zone = ZONE.matcher(text).find() ? text.substring(text.indexOf('%')) : "";
             return ipv6(text.substring(0, text.length() - zone.length())).map(address -> address + zone);

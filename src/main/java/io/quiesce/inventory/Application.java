@@ -21,7 +21,7 @@ public record Application(
         Optional<Set<String>> nodes,
         Optional<Duration> timeout) {
 
-    static final String EXPECTED_LINE = "a command line for a shell of the node, on one line";
+    public static final String EXPECTED_LINE = "a command line for a shell of the node, on one line";
 
     public Application {
         Names.require("application", name);
@@ -40,7 +40,7 @@ public record Application(
         return nodes.map(names -> names.contains(node)).orElse(true);
     }
 
-    static boolean isLine(String text) {
+    public static boolean isLine(String text) {
         return !text.isBlank() && text.lines().count() == 1;
     }
 

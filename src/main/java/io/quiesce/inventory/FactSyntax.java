@@ -10,15 +10,16 @@ public final class FactSyntax {
     public static final Set<String> TAKEN =
             Set.of("cluster", "node", "each", "reason", "person", "run", "drainLimit", "decision", "comment");
 
-    static final String EXPECTED_NAME = "a name of letters, digits and '_' that begins with a letter, and none of %s"
-            .formatted(String.join(", ", TAKEN.stream().sorted().toList()));
-    static final String EXPECTED_VALUE = "a text, or a list of at least one text";
+    public static final String EXPECTED_NAME =
+            "a name of letters, digits and '_' that begins with a letter, and none of %s"
+                    .formatted(String.join(", ", TAKEN.stream().sorted().toList()));
+    public static final String EXPECTED_VALUE = "a text, or a list of at least one text";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,63}");
 
     private FactSyntax() {}
 
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return NAME.matcher(text).matches() && !TAKEN.contains(text);
     }
 }

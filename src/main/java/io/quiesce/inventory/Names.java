@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Validates names and suggests corrections for misspelt words. */
 public final class Names {
 
-    static final String EXPECTED =
+    public static final String EXPECTED =
             "a name of 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
 
     /** From this word length on, a difference of one letter is almost certainly a typo. */
@@ -21,7 +21,7 @@ public final class Names {
 
     private Names() {}
 
-    static boolean isName(String text) {
+    public static boolean isName(String text) {
         return NAME.matcher(text).matches();
     }
 
@@ -32,7 +32,7 @@ public final class Names {
     }
 
     /** Returns the closest known word, if the difference is small enough to be a typo. */
-    static Optional<String> nearest(String word, Collection<String> known) {
+    public static Optional<String> nearest(String word, Collection<String> known) {
         return nearest(word, known, candidate -> Math.max(1, candidate.length() / 3));
     }
 

@@ -67,10 +67,10 @@ public sealed interface PowerControl {
     record WakeOnLan(String mac, String broadcast, int port) implements PowerControl {
 
         /** The broadcast address of the local network segment. */
-        static final String EVERYBODY = "255.255.255.255";
+        public static final String EVERYBODY = "255.255.255.255";
 
         /** The port of the discard service. No listener is needed, and the network card ignores the port. */
-        static final int DISCARD = 9;
+        public static final int DISCARD = 9;
     }
 
     /** A person goes and presses the button. */

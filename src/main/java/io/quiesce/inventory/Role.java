@@ -8,14 +8,14 @@ public record Role(String word) {
     /** The keywords of {@link NodeSelector}, which cannot be role names. */
     private static final Set<String> TAKEN = Set.of(NodeSelector.ALL, NodeSelector.NODE);
 
-    static final String EXPECTED = "%s; not '%s' or '%s', which select nodes of any role"
+    public static final String EXPECTED = "%s; not '%s' or '%s', which select nodes of any role"
             .formatted(Names.EXPECTED, NodeSelector.ALL, NodeSelector.NODE);
 
     public Role {
         Names.require("role", word);
     }
 
-    static boolean isWord(String text) {
+    public static boolean isWord(String text) {
         return Names.isName(text) && !TAKEN.contains(text);
     }
 }

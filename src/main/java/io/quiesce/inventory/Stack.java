@@ -25,7 +25,7 @@ public record Stack(
         Set<Role> apart,
         Set<String> lists) {
 
-    static final String EXPECTED = "a word of lower-case letters, digits and hyphens";
+    public static final String EXPECTED = "a word of lower-case letters, digits and hyphens";
 
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
@@ -43,7 +43,7 @@ public record Stack(
         return new Stack(word, word, List.of(), Optional.of(new Role("member")), Optional.empty(), Set.of(), Set.of());
     }
 
-    static boolean isWord(String text) {
+    public static boolean isWord(String text) {
         return WORD.matcher(text).matches();
     }
 
@@ -53,7 +53,7 @@ public record Stack(
     }
 
     /** Whether one runbook id could match both stacks. */
-    boolean isMistakenFor(Stack other) {
+    public boolean isMistakenFor(Stack other) {
         return isOf(other.word()) || other.isOf(word);
     }
 }

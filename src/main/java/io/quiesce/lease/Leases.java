@@ -1,6 +1,6 @@
 package io.quiesce.lease;
 
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import io.quiesce.transcript.Transcript;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,47 +2,47 @@
  * The commands that Quiesce sends to Open vStorage nodes, and the decisions that follow from the answers.
  *
  * <p>A verb, such as {@link io.quiesce.hosts.PowerOff}, sends commands to one node and reads its answers. A decision, such as
- * {@link QuorumGuard}, is a pure function. The package knows {@code command}, {@code hosts}, {@code inventory},
+ * {@code QuorumGuard}, is a pure function. The package knows {@code command}, {@code hosts}, {@code inventory},
  * {@code plan} and Jackson. It knows neither the engine nor a database, so its tests need neither.
  *
  * <table>
  * <caption>Every program that Quiesce runs on a node. The stand-ins lie in
  *     {@code src/lab/resources/lab/standins}.</caption>
  * <tr><th>program on the host</th><th>class that reads it</th><th>stand-in in the lab</th></tr>
- * <tr><td>{@code arakoon}</td><td>{@link Arakoon}</td><td>{@code arakoon.py}</td></tr>
- * <tr><td>{@code awk}</td><td>{@link NodeLook}, {@link VirtualMachines}, {@code ssh.Scripts}</td>
+ * <tr><td>{@code arakoon}</td><td>{@code Arakoon}</td><td>{@code arakoon.py}</td></tr>
+ * <tr><td>{@code awk}</td><td>{@code NodeLook}, {@code VirtualMachines}, {@code ssh.Scripts}</td>
  *     <td>{@code files.py}</td></tr>
- * <tr><td>{@code cat}</td><td>{@link NodeLook}, {@link BrokerLook}, {@link io.quiesce.hosts.PowerOff}, {@link Versions},
+ * <tr><td>{@code cat}</td><td>{@code NodeLook}, {@code BrokerLook}, {@link io.quiesce.hosts.PowerOff}, {@code Versions},
  *     {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code date}</td><td>{@link NodeLook}</td><td>{@code date.py}</td></tr>
- * <tr><td>{@code dd}, {@code rm}</td><td>{@link VPoolProbe}, {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code df}</td><td>{@link NodeLook}</td><td>{@code df.py}</td></tr>
+ * <tr><td>{@code date}</td><td>{@code NodeLook}</td><td>{@code date.py}</td></tr>
+ * <tr><td>{@code dd}, {@code rm}</td><td>{@code VPoolProbe}, {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
+ * <tr><td>{@code df}</td><td>{@code NodeLook}</td><td>{@code df.py}</td></tr>
  * <tr><td>{@code dmidecode}</td><td>{@code steps.ControllerLook}, on a node whose kernel does not show its UUID</td>
  *     <td>none</td></tr>
- * <tr><td>{@code dpkg-query}</td><td>{@link Versions}</td><td>{@code dpkg_query.py}</td></tr>
- * <tr><td>{@code find}, {@code touch}, {@code truncate}</td><td>{@link VPoolProbe}</td><td>{@code files.py}</td></tr>
+ * <tr><td>{@code dpkg-query}</td><td>{@code Versions}</td><td>{@code dpkg_query.py}</td></tr>
+ * <tr><td>{@code find}, {@code touch}, {@code truncate}</td><td>{@code VPoolProbe}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code head}, {@code mkdir}, {@code mv}, {@code sha256sum}, {@code wc}</td><td>{@code ssh.Scripts}</td>
  *     <td>{@code files.py}</td></tr>
- * <tr><td>{@code hostname}</td><td>{@link NodeLook}</td><td>none: a script that {@code seed.py} writes</td></tr>
- * <tr><td>{@code initctl}</td><td>{@link NodeLook}</td><td>{@code upstart.py}</td></tr>
- * <tr><td>{@code journalctl}</td><td>{@link Logs}</td><td>{@code journalctl.py}</td></tr>
- * <tr><td>{@code ls}</td><td>{@link NodeExaminer}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code mountpoint}</td><td>{@link NodeLook}, {@link NodeExaminer}, {@link VPoolProbe}</td>
+ * <tr><td>{@code hostname}</td><td>{@code NodeLook}</td><td>none: a script that {@code seed.py} writes</td></tr>
+ * <tr><td>{@code initctl}</td><td>{@code NodeLook}</td><td>{@code upstart.py}</td></tr>
+ * <tr><td>{@code journalctl}</td><td>{@code Logs}</td><td>{@code journalctl.py}</td></tr>
+ * <tr><td>{@code ls}</td><td>{@code NodeExaminer}</td><td>{@code files.py}</td></tr>
+ * <tr><td>{@code mountpoint}</td><td>{@code NodeLook}, {@code NodeExaminer}, {@code VPoolProbe}</td>
  *     <td>{@code df.py}</td></tr>
- * <tr><td>{@code ovs}</td><td>{@link NodeLook}</td><td>{@code ovs.py}</td></tr>
+ * <tr><td>{@code ovs}</td><td>{@code NodeLook}</td><td>{@code ovs.py}</td></tr>
  * <tr><td>{@code ps}</td><td>{@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
- * <tr><td>{@code python2.7}</td><td>{@link Volumes}</td><td>{@code python27.py}</td></tr>
- * <tr><td>{@code rabbitmqctl}</td><td>{@link RabbitMq}, {@link Queues}, {@link ForcedBoot}</td>
+ * <tr><td>{@code python2.7}</td><td>{@code Volumes}</td><td>{@code python27.py}</td></tr>
+ * <tr><td>{@code rabbitmqctl}</td><td>{@code RabbitMq}, {@code Queues}, {@code ForcedBoot}</td>
  *     <td>{@code rabbitmqctl.py}</td></tr>
- * <tr><td>{@code rpm}</td><td>{@link Versions}, on a node without {@code dpkg-query}</td><td>none</td></tr>
- * <tr><td>{@code service}</td><td>{@link ServiceStatus}, {@link ServiceStarter}, {@link ForcedBoot}</td>
+ * <tr><td>{@code rpm}</td><td>{@code Versions}, on a node without {@code dpkg-query}</td><td>none</td></tr>
+ * <tr><td>{@code service}</td><td>{@code ServiceStatus}, {@code ServiceStarter}, {@code ForcedBoot}</td>
  *     <td>{@code service.py}</td></tr>
  * <tr><td>{@code shutdown}</td><td>{@link io.quiesce.hosts.PowerOff}</td><td>{@code shutdown.py}</td></tr>
  * <tr><td>{@code sudo}</td><td>{@code ssh.Scripts}, if the inventory says so</td><td>{@code sudo.py}</td></tr>
- * <tr><td>{@code systemctl}</td><td>{@link NodeLook}, {@link ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
- * <tr><td>{@code tail}</td><td>{@link Logs}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code uname}</td><td>{@link Versions}</td><td>none: a script that {@code seed.py} writes</td></tr>
- * <tr><td>{@code virsh}</td><td>{@link VirtualMachines}, {@link MachineStartScript}</td><td>{@code virsh.py}</td></tr>
+ * <tr><td>{@code systemctl}</td><td>{@code NodeLook}, {@code ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
+ * <tr><td>{@code tail}</td><td>{@code Logs}</td><td>{@code files.py}</td></tr>
+ * <tr><td>{@code uname}</td><td>{@code Versions}</td><td>none: a script that {@code seed.py} writes</td></tr>
+ * <tr><td>{@code virsh}</td><td>{@code VirtualMachines}, {@code MachineStartScript}</td><td>{@code virsh.py}</td></tr>
  * <tr><td>{@code env}, {@code setsid}, {@code sh}, {@code sleep}, {@code timeout}</td>
  *     <td>none: they print nothing of their own</td><td>none: the lab runs the real ones</td></tr>
  * </table>

@@ -2,9 +2,9 @@ package io.quiesce.power;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.quiesce.basics.Json;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.RedfishLogin;
-import io.quiesce.json.Json;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;

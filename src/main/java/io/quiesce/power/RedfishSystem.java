@@ -1,12 +1,12 @@
 package io.quiesce.power;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Json;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.Sends;
 import io.quiesce.inventory.PowerControl.Redfish;
-import io.quiesce.json.Json;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;

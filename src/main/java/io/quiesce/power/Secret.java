@@ -1,10 +1,10 @@
 package io.quiesce.power;
 
+import io.quiesce.basics.Json;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretFile;
 import io.quiesce.inventory.SecretSource.SecretVariable;
-import io.quiesce.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.execution.Work;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.work.DatabaseTrouble;
-import io.quiesce.work.Work;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

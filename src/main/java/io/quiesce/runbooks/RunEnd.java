@@ -1,10 +1,11 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.execution.Work;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Transcript;
-import io.quiesce.work.Work;
 import java.util.List;
 import java.util.Objects;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;

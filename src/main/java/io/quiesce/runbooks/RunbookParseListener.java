@@ -1,9 +1,13 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.runbooks.rules.StepReference;
+import io.quiesce.execution.Work;
+import io.quiesce.execution.api.Step;
+import io.quiesce.runbooks.questions.AskedQuestion;
+import io.quiesce.runbooks.questions.Choices;
+import io.quiesce.runbooks.questions.DecisionCheck;
+import io.quiesce.runbooks.refusals.RequestRefused;
+import io.quiesce.runbooks.rules.model.StepReference;
 import io.quiesce.transcript.Transcript;
-import io.quiesce.work.Step;
-import io.quiesce.work.Work;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,13 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.runbooks.deploy.DeploymentCheck;
+import io.quiesce.runbooks.deploy.EngineFiles;
+import io.quiesce.runbooks.deploy.StartForms;
+import io.quiesce.runbooks.questions.KeptForce;
+import io.quiesce.runbooks.refusals.RefusalInterceptor;
+import io.quiesce.runbooks.refusals.TextLimits;
+import io.quiesce.runbooks.tasks.AnsweredForms;
+import io.quiesce.runbooks.tasks.AnsweredTasks;
 import io.quiesce.transcript.RefusedAttempts;
 import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;

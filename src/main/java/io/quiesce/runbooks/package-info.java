@@ -1,22 +1,22 @@
 /**
  * Deploys runbooks to the engine, and adds the behaviour that every diagram has without drawing it.
  *
- * <p>The package knows the engine, JDBC, {@code work}, {@code lease}, {@code transcript}, {@code plan} and
+ * <p>The package knows the engine, JDBC, {@code execution}, {@code lease}, {@code transcript}, {@code plan} and
  * {@code inventory}. It does the same for every diagram, so it knows no step. {@link RunbookParseListener} lists
  * what it adds to a diagram.
  *
  * <p>How people work with tasks, through any interface:
  *
  * <ul>
- *   <li>A person answers a task, claims it, gives it back, takes it over, or comments on it. {@link AnsweredTasks}
+ *   <li>A person answers a task, claims it, gives it back, takes it over, or comments on it. {@code AnsweredTasks}
  *       refuses the rest.
  *   <li>A claim tells the others who is working on the task. It does not keep them from answering.
  *   <li>An answer may set only the fields that the task asks for, not the variables that steps write.
  *   <li>The second person of a forced act reads the first one's decision from the database, not from a variable.
- *   <li>{@link RefusalInterceptor} records every refused attempt and tells the requester the reason.
+ *   <li>{@code RefusalInterceptor} records every refused attempt and tells the requester the reason.
  * </ul>
  *
- * <p>How {@link WatchedFolder} treats its folder:
+ * <p>How {@code WatchedFolder} treats its folder:
  *
  * <ul>
  *   <li>Quiesce reads the folder every three seconds. The operating system does not report changes on a network

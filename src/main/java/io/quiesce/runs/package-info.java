@@ -1,8 +1,8 @@
 /**
  * The pages of runs and their API: where a run is, what it did, and what people decided.
  *
- * <p>This package may know Camunda, JDBC, the web, {@code transcript}, {@code lease}, {@code work}, {@code inventory},
- * {@code notices}, {@code advance}, {@code plan} and {@code runbooks}. It must not be able to send a command. It acts
+ * <p>This package may know Camunda, JDBC, the web, {@code transcript}, {@code lease}, {@code execution}, {@code inventory},
+ * {@code notifications}, {@code powerfailure}, {@code plan} and {@code runbooks}. It must not be able to send a command. It acts
  * on request, for example to answer a question, to start, abort or retry a run, or to release a cluster. On its own it
  * only removes runs that are older than a setting allows.
  *

@@ -1,7 +1,7 @@
 package io.quiesce.start;
 
-import io.quiesce.work.DatabaseTrouble;
-import io.quiesce.work.Work;
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.execution.Work;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;

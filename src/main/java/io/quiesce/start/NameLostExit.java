@@ -1,6 +1,6 @@
 package io.quiesce.start;
 
-import io.quiesce.work.NameLost;
+import io.quiesce.execution.engines.NameLost;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;

@@ -1,7 +1,7 @@
 package io.quiesce.start;
 
-import io.quiesce.lab.LabFailure;
 import io.quiesce.lab.LabMain;
+import io.quiesce.lab.state.LabFailure;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.quiesce.start;
 
-import io.quiesce.inventory.InventoryFaults;
-import io.quiesce.lab.LabFailure;
-import io.quiesce.notices.NoticeFaults;
-import io.quiesce.runbooks.FolderUnusable;
-import io.quiesce.work.EngineNameTaken;
-import io.quiesce.work.NotALabDatabase;
-import io.quiesce.work.SharedSessions;
+import io.quiesce.database.NotALabDatabase;
+import io.quiesce.execution.engines.EngineNameTaken;
+import io.quiesce.execution.engines.SharedSessions;
+import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.lab.state.LabFailure;
+import io.quiesce.notifications.channels.NoticeFaults;
+import io.quiesce.runbooks.folder.FolderUnusable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;

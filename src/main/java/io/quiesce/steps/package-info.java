@@ -4,7 +4,7 @@
  * <p>Each service task is one small class: it reads its inputs, calls one verb and translates the outcome. The
  * class, the bean and the label in the diagram have the same words. The package knows {@code command}, {@code hosts},
  * {@code inventory}, {@code lease}, {@code plan}, {@code power}, {@code runbooks}, {@code transcript} and
- * {@code work}. It knows no stack: each stack provides a {@link StackSupport}.
+ * {@code execution}. It knows no stack: each stack provides a {@code StackSupport}.
  *
  * <p>What a step may trust:
  *
@@ -20,7 +20,7 @@
  * <p>What an editor sees of a step:
  *
  * <ul>
- *   <li>{@link io.quiesce.work.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
+ *   <li>{@link io.quiesce.execution.api.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
  *       code. The test sees names and no conditions: a variable that a step sets in only one branch counts as set. It
  *       finds a name only as a literal, in {@code assignment.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
  *   <li>The element templates and {@code docs/steps.md} are generated from the descriptions. They are checked in,

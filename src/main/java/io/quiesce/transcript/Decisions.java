@@ -1,9 +1,14 @@
 package io.quiesce.transcript;
 
-import io.quiesce.json.Json;
-import io.quiesce.transcript.Answer.AnsweredTask;
-import io.quiesce.transcript.Decision.Confirmation;
-import io.quiesce.transcript.ReleasedDecisions.StoredRow;
+import io.quiesce.basics.Json;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.Decision.Confirmation;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.Question;
+import io.quiesce.transcript.decisions.ReleasedDecisions;
+import io.quiesce.transcript.decisions.ReleasedDecisions.StoredRow;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;

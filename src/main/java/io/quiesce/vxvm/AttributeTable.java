@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * The table that {@code hagrp -state}, {@code hagrp -display} and {@code hares -display} print. Each row has an
  * object, an attribute, a system and a value. The value may contain blanks or be empty.
  */
-record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
+public record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
 
     private static final Pattern HEADER = Pattern.compile("#?(?:Group|Resource)\\s+Attribute\\s+System\\s+Value\\s*");
     private static final Pattern ROW = Pattern.compile(
@@ -41,9 +41,9 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
             "ADMIN_WAIT");
 
     /** One row; {@code system} is {@code global} for an attribute that is the same on all systems. */
-    record AttributeRow(String object, String attribute, String system, String value, String line) {}
+    public record AttributeRow(String object, String attribute, String system, String value, String line) {}
 
-    static AttributeTable read(String program, List<String> lines) {
+    public static AttributeTable read(String program, List<String> lines) {
         VeritasOutput printed = VeritasOutput.ascii(program, lines);
         List<AttributeRow> rows = new ArrayList<>();
         Set<String> seen = new TreeSet<>();
@@ -59,14 +59,14 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return new AttributeTable(printed, List.copyOf(rows));
     }
 
-    List<AttributeRow> of(String object, String attribute) {
+    public List<AttributeRow> of(String object, String attribute) {
         return rows.stream()
                 .filter(row -> row.object().equals(object) && row.attribute().equals(attribute))
                 .toList();
     }
 
     /** The value of an attribute that does not differ by system. */
-    String value(String object, String attribute) {
+    public String value(String object, String attribute) {
         List<AttributeRow> found = of(object, attribute);
         if (found.size() != 1) {
             throw printed.lacks("the attribute " + attribute + " of " + object + " once");
@@ -74,11 +74,11 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return found.get(0).value();
     }
 
-    Set<String> objects() {
+    public Set<String> objects() {
         return rows.stream().map(AttributeRow::object).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    String requiredValue(String object, String attribute) {
+    public String requiredValue(String object, String attribute) {
         String value = value(object, attribute);
         if (value.isEmpty()) {
             throw printed.lacks("a value of " + attribute + " of " + object);
@@ -86,7 +86,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return value;
     }
 
-    boolean isOn(String object, String attribute) {
+    public boolean isOn(String object, String attribute) {
         return switch (value(object, attribute)) {
             case "0" -> false;
             case "1" -> true;
@@ -98,7 +98,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
      * The flags of a value such as {@code |ONLINE|}, {@code ONLINE|STOPPING} or {@code UNABLE TO OFFLINE}, with an
      * underscore for each blank.
      */
-    Set<String> flags(AttributeRow row) {
+    public Set<String> flags(AttributeRow row) {
         String value = row.value();
         boolean framed = value.startsWith("|");
         if (framed != value.endsWith("|") || value.equals("|")) {
@@ -115,7 +115,7 @@ record AttributeTable(VeritasOutput printed, List<AttributeRow> rows) {
         return flags;
     }
 
-    static boolean isKnownFlag(String flag) {
+    public static boolean isKnownFlag(String flag) {
         return FLAGS.contains(flag);
     }
 

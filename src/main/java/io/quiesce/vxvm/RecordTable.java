@@ -17,19 +17,19 @@ import java.util.regex.Pattern;
  * @param logged the volumes that have a {@code dc} record
  * @param sets the volumes of each volume set ({@code vt} record); a file system on a set is mounted by the set's name
  */
-record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<String, Set<String>> sets) {
+public record RecordTable(boolean named, Set<String> volumes, Set<String> logged, Map<String, Set<String>> sets) {
 
     private static final Pattern HEADER = Pattern.compile("[A-Z][A-Z0-9]?\\s+NAME\\b.*");
     private static final Pattern RECORD = Pattern.compile("([a-z][a-z0-9]?)\\s+(\\S+)(?:\\s+(\\S.*))?");
     private static final Set<String> KERNEL_STATES = Set.of("ENABLED", "DETACHED", "DISABLED");
 
-    static RecordTable read(String group, List<String> lines) {
+    public static RecordTable read(String group, List<String> lines) {
         Reader reader = new Reader(group, VeritasOutput.ascii("vxprint -g " + group + " -ht", lines));
         reader.printed.filledLines().forEach(line -> reader.take(line.strip()));
         return reader.table();
     }
 
-    boolean saysNoVolumes() {
+    public boolean saysNoVolumes() {
         return named && volumes.isEmpty();
     }
 

@@ -3,10 +3,10 @@ package io.quiesce.vxvm;
 import java.util.regex.Pattern;
 
 /** Validates names before they become command arguments. Quoting makes an invalid name harmless, but not useful. */
-final class VeritasNames {
+public final class VeritasNames {
 
     private static final Pattern OF_VCS = Pattern.compile("[A-Za-z][A-Za-z0-9_.-]*");
-    static final Pattern OF_HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
+    public static final Pattern OF_HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
     private static final Pattern MOUNT_POINT = Pattern.compile("/[^\\p{Cntrl}]*");
 
     private static final Pattern MOUNT_OPTIONS = Pattern.compile("[^\\p{Cntrl}-][^\\p{Cntrl}]*");
@@ -16,37 +16,37 @@ final class VeritasNames {
 
     private VeritasNames() {}
 
-    static String group(String name) {
+    public static String group(String name) {
         return require("service group", OF_VCS, name);
     }
 
-    static String system(String name) {
+    public static String system(String name) {
         return require("system of VCS", OF_VCS, name);
     }
 
     /** Validates a host name as CVM knows it. */
-    static String host(String name) {
+    public static String host(String name) {
         return require("host", OF_HOST, name);
     }
 
-    static String withoutDomain(String host) {
+    public static String withoutDomain(String host) {
         return host.split("\\.", -1)[0];
     }
 
-    static String mountPoint(String path) {
+    public static String mountPoint(String path) {
         return require("mount point", MOUNT_POINT, path);
     }
 
     /** Validates an option list from {@code /proc/mounts}. */
-    static String mountOptions(String options) {
+    public static String mountOptions(String options) {
         return require("list of mount options", MOUNT_OPTIONS, options);
     }
 
-    static String lockKey(String key) {
+    public static String lockKey(String key) {
         return require("key of a mount's lock", LOCK_KEY, key);
     }
 
-    static boolean isLockKey(String key) {
+    public static boolean isLockKey(String key) {
         return LOCK_KEY.matcher(key).matches();
     }
 

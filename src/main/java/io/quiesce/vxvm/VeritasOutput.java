@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
  *
  * @param program the command line to show in errors, such as {@code vxdg list}
  */
-record VeritasOutput(String program, List<String> lines) {
+public record VeritasOutput(String program, List<String> lines) {
 
-    VeritasOutput {
+    public VeritasOutput {
         lines = List.copyOf(lines);
     }
 
@@ -21,7 +21,7 @@ record VeritasOutput(String program, List<String> lines) {
      *
      * @throws Unreadable if a character is neither printable ASCII nor a tab
      */
-    static VeritasOutput ascii(String program, List<String> lines) {
+    public static VeritasOutput ascii(String program, List<String> lines) {
         VeritasOutput printed = new VeritasOutput(program, lines);
         for (String line : lines) {
             if (!line.chars().allMatch(c -> c == '\t' || (c >= ' ' && c <= '~'))) {
@@ -32,12 +32,12 @@ record VeritasOutput(String program, List<String> lines) {
     }
 
     /** The lines that are not blank. */
-    List<String> filledLines() {
+    public List<String> filledLines() {
         return lines.stream().filter(line -> !line.isBlank()).toList();
     }
 
     /** Returns the filled lines after the first, which must be the header. */
-    List<String> linesBelow(Pattern header, String expected) {
+    public List<String> linesBelow(Pattern header, String expected) {
         List<String> filled = filledLines();
         if (filled.isEmpty() || !header.matcher(filled.get(0)).matches()) {
             throw lacks(expected);
@@ -45,12 +45,12 @@ record VeritasOutput(String program, List<String> lines) {
         return filled.subList(1, filled.size());
     }
 
-    List<String> linesBelow(String title) {
+    public List<String> linesBelow(String title) {
         return linesBelow(Pattern.compile("\\s*" + Pattern.quote(title) + "\\s*"), "'" + title + "' first");
     }
 
     /** Returns the only filled line, stripped. */
-    String onlyLine(Pattern form, String expected) {
+    public String onlyLine(Pattern form, String expected) {
         List<String> filled = filledLines();
         if (filled.size() != 1 || !form.matcher(filled.get(0).strip()).matches()) {
             throw lacks(expected);
@@ -58,7 +58,7 @@ record VeritasOutput(String program, List<String> lines) {
         return filled.get(0).strip();
     }
 
-    Matcher match(Pattern form, String line, String expected) {
+    public Matcher match(Pattern form, String line, String expected) {
         Matcher matcher = form.matcher(line);
         if (!matcher.matches()) {
             throw refuse(line, expected);
@@ -66,12 +66,12 @@ record VeritasOutput(String program, List<String> lines) {
         return matcher;
     }
 
-    Unreadable refuse(String line, String expected) {
+    public Unreadable refuse(String line, String expected) {
         return new Unreadable(program, line, expected);
     }
 
     /** Returns the error for a missing part. The error refers to the whole output instead of one line. */
-    Unreadable lacks(String expected) {
+    public Unreadable lacks(String expected) {
         return new Unreadable(program, String.join("\n", lines), expected);
     }
 }

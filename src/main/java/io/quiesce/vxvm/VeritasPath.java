@@ -1,14 +1,14 @@
 package io.quiesce.vxvm;
 
 /** The directories of the VxVM, CFS and VCS programs. A login without a terminal seldom has them on its PATH. */
-final class VeritasPath {
+public final class VeritasPath {
 
-    static final String DIRECTORIES = "/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin";
+    public static final String DIRECTORIES = "/etc/vx/bin:/opt/VRTS/bin:/opt/VRTSvcs/bin:/usr/lib/vxvm/bin";
 
     private VeritasPath() {}
 
     /** Prefixes the script with a line that appends these directories to the PATH. */
-    static String with(String script) {
+    public static String with(String script) {
         return "PATH=\"$PATH:" + DIRECTORIES + "\"; export PATH\n" + script;
     }
 }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** An HTTP client that keeps cookies, follows no redirect, and uses Basic authentication if given a login. */
-final class Browser {
+public final class Browser {
 
     private final String root;
     private final CookieManager cookies = new CookieManager(null, CookiePolicy.ACCEPT_ALL);
@@ -44,7 +44,7 @@ final class Browser {
         return root;
     }
 
-    HttpResponse<String> get(String path, String... headers) {
+    public HttpResponse<String> get(String path, String... headers) {
         return send(request(path, headers).GET());
     }
 
@@ -52,11 +52,11 @@ final class Browser {
         return send(request(path, headers).DELETE());
     }
 
-    HttpResponse<String> post(String path, String json, String... headers) {
+    public HttpResponse<String> post(String path, String json, String... headers) {
         return post(path, "application/json", BodyPublishers.ofString(json), headers);
     }
 
-    HttpResponse<String> post(String path, String type, BodyPublisher body, String... headers) {
+    public HttpResponse<String> post(String path, String type, BodyPublisher body, String... headers) {
         return send(request(path, headers).header("Content-Type", type).POST(body));
     }
 
@@ -75,7 +75,7 @@ final class Browser {
                 .POST(BodyPublishers.ofString(body)));
     }
 
-    HttpResponse<String> upload(String path, String fileName, String text) {
+    public HttpResponse<String> upload(String path, String fileName, String text) {
         String body =
                 """
                 --frontier\r
@@ -105,7 +105,7 @@ final class Browser {
     }
 
     /** The header that Camunda's pages send with each change. */
-    String[] tokenHeader() {
+    public String[] tokenHeader() {
         return new String[] {"X-XSRF-TOKEN", cookie("XSRF-TOKEN")};
     }
 

@@ -21,10 +21,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Deploys a runbook with two tasks for each test, and logs people in. */
 @InAccess
-abstract class WithDecideRunbook {
+public abstract class WithDecideRunbook {
 
-    static final String REST = "/engine-rest";
-    static final String PAGES_API = "/camunda/api/engine/engine/default";
+    public static final String REST = "/engine-rest";
+    public static final String PAGES_API = "/camunda/api/engine/engine/default";
 
     @LocalServerPort
     int port;
@@ -33,7 +33,7 @@ abstract class WithDecideRunbook {
     RepositoryService repository;
 
     @Autowired
-    RuntimeService runtime;
+    public RuntimeService runtime;
 
     @Autowired
     TaskService tasks;
@@ -69,7 +69,7 @@ abstract class WithDecideRunbook {
         repository.createDeploymentQuery().list().forEach(it -> repository.deleteDeployment(it.getId(), true));
     }
 
-    Browser as(String login) {
+    public Browser as(String login) {
         return Browser.basic(port, login, "lab");
     }
 
@@ -80,11 +80,11 @@ abstract class WithDecideRunbook {
         return browser;
     }
 
-    String startedRun() {
+    public String startedRun() {
         return runtime.startProcessInstanceByKey("decide").getId();
     }
 
-    String openTask() {
+    public String openTask() {
         return tasks.createTaskQuery().singleResult().getId();
     }
 
@@ -99,13 +99,13 @@ abstract class WithDecideRunbook {
         }
     }
 
-    Browser operatorInTasklist() {
+    public Browser operatorInTasklist() {
         Browser browser = Browser.anonymous(port);
         browser.logIn("tasklist", "operator");
         return browser;
     }
 
-    static void assertStatus(int expected, HttpResponse<String> answer) {
+    public static void assertStatus(int expected, HttpResponse<String> answer) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(expected);
     }
 }

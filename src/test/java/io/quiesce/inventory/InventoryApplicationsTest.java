@@ -2,6 +2,8 @@ package io.quiesce.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.inventory.yaml.FaultInInventory;
+import io.quiesce.inventory.yaml.InventoryFolder;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,9 @@ package io.quiesce.inventory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.inventory.yaml.FaultInInventory;
+import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.inventory.yaml.InventoryFolder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.quiesce.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.NodeSelector.NodeSelection;
-import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.vxvm.Vxvm;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.lab.state.RedfishClient;
+import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -7,7 +7,7 @@ import io.quiesce.command.Target;
 import java.util.List;
 
 /** Records the commands that it passes to another runner. */
-record CommandRecorder(CommandRunner runner, List<Command> sent) implements CommandRunner {
+public record CommandRecorder(CommandRunner runner, List<Command> sent) implements CommandRunner {
 
     @Override
     public CommandResult run(Target target, Command command) {

@@ -8,16 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /** The exact recorded output of the real programs. */
-final class RecordedOutputs {
+public final class RecordedOutputs {
 
     private RecordedOutputs() {}
 
-    static Exited exited(String name) {
+    public static Exited exited(String name) {
         int code = Integer.parseInt(text(name + ".rc").strip());
         return ScriptedRunner.exited(code, text(name + ".stdout"), text(name + ".stderr"));
     }
 
-    static String text(String file) {
+    public static String text(String file) {
         try (InputStream in = RecordedOutputs.class.getResourceAsStream("/outputs/" + file)) {
             return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -12,19 +12,19 @@ import java.util.Deque;
 import java.util.List;
 
 /** Answers from a list, in order, and remembers what it was asked. */
-final class ScriptedRunner implements CommandRunner {
+public final class ScriptedRunner implements CommandRunner {
 
-    final List<Command> sent = new ArrayList<>();
-    final List<String> forgotten = new ArrayList<>();
+    public final List<Command> sent = new ArrayList<>();
+    public final List<String> forgotten = new ArrayList<>();
     private final Deque<CommandResult> answers = new ArrayDeque<>();
 
-    static ScriptedRunner answering(CommandResult... results) {
+    public static ScriptedRunner answering(CommandResult... results) {
         ScriptedRunner runner = new ScriptedRunner();
         runner.answers.addAll(List.of(results));
         return runner;
     }
 
-    static Exited exited(int code, String out, String err) {
+    public static Exited exited(int code, String out, String err) {
         return new Exited(code, Output.of(out), Output.of(err));
     }
 

@@ -7,7 +7,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.node.OpenVStorage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

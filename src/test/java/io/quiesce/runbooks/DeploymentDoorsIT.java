@@ -1,11 +1,13 @@
 package io.quiesce.runbooks;
 
-import static io.quiesce.runbooks.Xml.flows;
+import static io.quiesce.runbooks.folder.Xml.flows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
+import io.quiesce.runbooks.folder.Xml;
+import io.quiesce.runbooks.rules.LargeDeployments;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.work.StepCatalogue;
+import io.quiesce.execution.catalogue.StepCatalogue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.camunda.bpm.engine.task.Task;
  * Runs diagrams in an engine in memory, without hosts. Each step does what the test tells it, and nothing else. A timer waits until
  * the test lets it fire.
  */
-final class DryRun implements AutoCloseable {
+public final class DryRun implements AutoCloseable {
 
     /** More jobs than any path through a diagram needs. */
     private static final int MOST_JOBS = 200;
@@ -37,7 +37,7 @@ final class DryRun implements AutoCloseable {
     private String run = "";
 
     /** @param resources diagrams and forms, by file name */
-    DryRun(Map<String, String> resources) {
+    public DryRun(Map<String, String> resources) {
         StandaloneInMemProcessEngineConfiguration configuration = new StandaloneInMemProcessEngineConfiguration();
         String name = "dry-run-" + UUID.randomUUID();
         configuration.setProcessEngineName(name);
@@ -82,18 +82,18 @@ final class DryRun implements AutoCloseable {
     }
 
     /** Each later try of a step only sets a variable. */
-    DryRun sets(String step, String variable, Object value) {
+    public DryRun sets(String step, String variable, Object value) {
         return tell(step, execution -> execution.setVariable(variable, value));
     }
 
     /** Each later try of a step raises {@code StepFailed}. */
-    DryRun fail(String step) {
+    public DryRun fail(String step) {
         return tell(step, execution -> {
             throw new BpmnError("StepFailed", "the test says so");
         });
     }
 
-    DryRun start(String runbook, Map<String, Object> variables) {
+    public DryRun start(String runbook, Map<String, Object> variables) {
         run = engine.getRuntimeService()
                 .startProcessInstanceByKey(runbook, "lab", variables)
                 .getId();
@@ -101,7 +101,7 @@ final class DryRun implements AutoCloseable {
     }
 
     /** Answers a task that must be open. */
-    DryRun answer(String task, String decision) {
+    public DryRun answer(String task, String decision) {
         engine.getTaskService()
                 .complete(open(task).getId(), Map.of("decision", decision, "comment", "as the test says"));
         return settled();
@@ -153,12 +153,12 @@ final class DryRun implements AutoCloseable {
     }
 
     /** Returns the executed steps in order, each with its nodes. */
-    List<String> steps() {
+    public List<String> steps() {
         return List.copyOf(steps);
     }
 
     /** Returns the id of the end event that the run reached. Fails if the run has not ended. */
-    String end() {
+    public String end() {
         assertThat(tasks()).isEmpty();
         assertThat(engine.getRuntimeService()
                         .createProcessInstanceQuery()
@@ -180,7 +180,7 @@ final class DryRun implements AutoCloseable {
     }
 
     /** Returns the history of an element that was reached once. */
-    HistoricActivityInstance reached(String element) {
+    public HistoricActivityInstance reached(String element) {
         return engine.getHistoryService()
                 .createHistoricActivityInstanceQuery()
                 .activityId(element)

@@ -18,18 +18,18 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 
 /** Sends HTTP requests to the application of a test, as an editor or an administrator. */
-final class EngineRest {
+public final class EngineRest {
 
     private final int port;
     private final IdentityService identities;
 
-    EngineRest(int port, IdentityService identities) {
+    public EngineRest(int port, IdentityService identities) {
         this.port = port;
         this.identities = identities;
     }
 
     /** Deploys as the Modeler's button does, with duplicates filtered. */
-    HttpResponse<String> deploy(String name, Map<String, String> files) throws IOException {
+    public HttpResponse<String> deploy(String name, Map<String, String> files) throws IOException {
         String body = part("name=\"deployment-name\"", name)
                 + part("name=\"deployment-source\"", "Camunda Modeler")
                 + part("name=\"enable-duplicate-filtering\"", "true")
@@ -43,27 +43,27 @@ final class EngineRest {
     }
 
     /** Drops the folders from the names of the files. */
-    static Map<String, String> byFileName(Map<String, String> files) {
+    public static Map<String, String> byFileName(Map<String, String> files) {
         Map<String, String> named = new TreeMap<>();
         files.forEach((name, text) -> named.put(name.substring(name.indexOf('/') + 1), text));
         return named;
     }
 
-    JsonNode get(String path) throws IOException {
+    public JsonNode get(String path) throws IOException {
         return new ObjectMapper().readTree(text(path));
     }
 
-    String text(String path) throws IOException {
+    public String text(String path) throws IOException {
         return answered(request("/engine-rest/" + path, "edith", "editor").GET())
                 .body();
     }
 
-    HttpResponse<String> delete(String path) throws IOException {
+    public HttpResponse<String> delete(String path) throws IOException {
         return answered(request("/engine-rest/" + path, "adam", "administrator").DELETE());
     }
 
     /** Posts as the administrator and returns the response body. */
-    JsonNode post(String path, String body) throws IOException {
+    public JsonNode post(String path, String body) throws IOException {
         return new ObjectMapper()
                 .readTree(answered(request(path, "adam", "administrator")
                                 .header("Content-Type", "application/json")
@@ -72,7 +72,7 @@ final class EngineRest {
     }
 
     /** The front page, as an administrator sees it. */
-    String front() throws IOException {
+    public String front() throws IOException {
         return page("/");
     }
 
@@ -80,7 +80,7 @@ final class EngineRest {
         return answered(request(path, "adam", "administrator").GET()).body();
     }
 
-    String frontForAnEditor() throws IOException {
+    public String frontForAnEditor() throws IOException {
         return answered(request("/", "edith", "editor").GET()).body();
     }
 

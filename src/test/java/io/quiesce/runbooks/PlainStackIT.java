@@ -10,6 +10,7 @@ import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.folder.Shipped;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Map;

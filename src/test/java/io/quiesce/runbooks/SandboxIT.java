@@ -1,12 +1,13 @@
 package io.quiesce.runbooks;
 
-import static io.quiesce.runbooks.Xml.flows;
-import static io.quiesce.runbooks.Xml.parameters;
+import static io.quiesce.runbooks.folder.Xml.flows;
+import static io.quiesce.runbooks.folder.Xml.parameters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
+import io.quiesce.runbooks.folder.Xml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

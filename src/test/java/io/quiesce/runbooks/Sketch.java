@@ -21,10 +21,10 @@ import org.xml.sax.InputSource;
  * An editable diagram without its layout. As in the Modeler, flows follow the elements that they connect. Elements are
  * found by their kind.
  */
-final class Sketch {
+public final class Sketch {
 
     static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
-    static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
+    public static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
 
     private final Document document;
     private int made;
@@ -35,7 +35,7 @@ final class Sketch {
         this.made = list(document.getDocumentElement(), "*").size();
     }
 
-    static Sketch of(String text) {
+    public static Sketch of(String text) {
         try {
             DocumentBuilderFactory parsers = DocumentBuilderFactory.newInstance();
             parsers.setNamespaceAware(true);
@@ -48,7 +48,7 @@ final class Sketch {
         }
     }
 
-    String text() {
+    public String text() {
         try {
             StringWriter text = new StringWriter();
             TransformerFactory.newInstance()
@@ -67,7 +67,7 @@ final class Sketch {
     }
 
     /** The elements of BPMN with one of these names, in their order. */
-    List<Element> all(String... names) {
+    public List<Element> all(String... names) {
         Set<String> wanted = Set.of(names);
         return list(document.getDocumentElement(), "*").stream()
                 .filter(element -> BPMN.equals(element.getNamespaceURI()) && wanted.contains(element.getLocalName()))
@@ -83,7 +83,7 @@ final class Sketch {
     }
 
     /** The element with the same id as one of another sketch of the same diagram. */
-    Element same(Element other) {
+    public Element same(Element other) {
         if (other.hasAttribute("id")) {
             return byId(id(other));
         }
@@ -91,19 +91,19 @@ final class Sketch {
         return list(same((Element) other.getParentNode()), other.getLocalName()).get(0);
     }
 
-    Element byId(String id) {
+    public Element byId(String id) {
         return list(document.getDocumentElement(), "*").stream()
                 .filter(element -> id.equals(element.getAttribute("id")))
                 .findFirst()
                 .orElseThrow();
     }
 
-    static String id(Element element) {
+    public static String id(Element element) {
         return element.getAttribute("id");
     }
 
     /** Returns the element's step, called process or form, or else its tag name. */
-    static String kind(Element element) {
+    public static String kind(Element element) {
         return Stream.of(
                         element.getAttributeNS(CAMUNDA, "delegateExpression").replaceAll("[${}]", ""),
                         element.getAttribute("calledElement"),
@@ -114,7 +114,7 @@ final class Sketch {
     }
 
     /** Returns the element's kind, a flow's condition, or a gateway's first outgoing condition. */
-    String label(Element element) {
+    public String label(Element element) {
         if (element.getLocalName().equals("exclusiveGateway")) {
             return out(element).stream()
                     .map(this::label)
@@ -129,39 +129,39 @@ final class Sketch {
         return condition.isEmpty() ? "otherwise" : condition;
     }
 
-    static boolean isActivity(Element element) {
+    public static boolean isActivity(Element element) {
         return element.getLocalName().endsWith("Task")
                 || element.getLocalName().equals("callActivity")
                 || element.getLocalName().equals("subProcess")
                         && !"true".equals(element.getAttribute("triggeredByEvent"));
     }
 
-    static boolean has(Element element, String child) {
+    public static boolean has(Element element, String child) {
         return !list(element, child).isEmpty();
     }
 
-    static List<Element> within(Element element, String name) {
+    public static List<Element> within(Element element, String name) {
         return list(element, name);
     }
 
-    static Optional<String> property(Element element, String name) {
+    public static Optional<String> property(Element element, String name) {
         return list(element, "property").stream()
                 .filter(property -> property.getAttribute("name").equals(name))
                 .map(property -> property.getAttribute("value"))
                 .findFirst();
     }
 
-    static List<String> choices(Element task) {
+    public static List<String> choices(Element task) {
         return property(task, "choices")
                 .map(list -> Arrays.stream(list.split(",")).map(String::strip).toList())
                 .orElse(List.of());
     }
 
-    List<Element> out(Element node) {
+    public List<Element> out(Element node) {
         return flows("sourceRef", node);
     }
 
-    List<Element> in(Element node) {
+    public List<Element> in(Element node) {
         return flows("targetRef", node);
     }
 
@@ -171,16 +171,16 @@ final class Sketch {
                 .toList();
     }
 
-    Element target(Element flow) {
+    public Element target(Element flow) {
         return byId(flow.getAttribute("targetRef"));
     }
 
-    Element source(Element flow) {
+    public Element source(Element flow) {
         return byId(flow.getAttribute("sourceRef"));
     }
 
     /** Where the only flow out of an element leads. */
-    Optional<Element> next(Element node) {
+    public Optional<Element> next(Element node) {
         List<Element> out = out(node);
         return out.size() == 1 ? Optional.of(target(out.get(0))) : Optional.empty();
     }
@@ -191,11 +191,11 @@ final class Sketch {
 
     // ---- edits
 
-    void lead(Element flow, Element target) {
+    public void lead(Element flow, Element target) {
         flow.setAttribute("targetRef", id(target));
     }
 
-    Element connect(Element from, Element to) {
+    public Element connect(Element from, Element to) {
         Element flow = add(from, "sequenceFlow", "Flow");
         flow.setAttribute("sourceRef", id(from));
         flow.setAttribute("targetRef", id(to));
@@ -203,7 +203,7 @@ final class Sketch {
     }
 
     /** A new element in the scope of another one. */
-    Element add(Element beside, String name, String id) {
+    public Element add(Element beside, String name, String id) {
         Element element = document.createElementNS(BPMN, "bpmn:" + name);
         element.setAttribute("id", id + "_" + ++made);
         beside.getParentNode().insertBefore(element, beside);
@@ -211,7 +211,7 @@ final class Sketch {
     }
 
     /** An element drawn once more, as copying and pasting does. */
-    Element copy(Element element, Element beside) {
+    public Element copy(Element element, Element beside) {
         Element copy = (Element) document.importNode(element, true);
         copy.setAttribute("id", id(element) + "_" + ++made);
         beside.getParentNode().insertBefore(copy, beside);
@@ -219,7 +219,7 @@ final class Sketch {
     }
 
     /** Lets a failure of a task end the run, as {@code docs/editing.md} teaches. */
-    Element caught(Element task) {
+    public Element caught(Element task) {
         Element event = add(task, "boundaryEvent", "Boundary_New");
         event.setAttribute("attachedToRef", id(task));
         error(event);
@@ -229,26 +229,26 @@ final class Sketch {
     }
 
     /** Puts an element onto a flow. */
-    void insert(Element flow, Element element) {
+    public void insert(Element flow, Element element) {
         Element target = target(flow);
         lead(flow, element);
         connect(element, target);
     }
 
-    void insertBefore(Element node, Element element) {
+    public void insertBefore(Element node, Element element) {
         in(node).forEach(flow -> lead(flow, element));
         connect(element, node);
     }
 
     /** Takes out an element with one flow out, and joins its neighbours. */
-    void takeOut(Element node) {
+    public void takeOut(Element node) {
         Element next = next(node).orElseThrow();
         in(node).forEach(flow -> lead(flow, next));
         erase(node);
     }
 
     /** Deletes an element, its boundary events and their flows. */
-    void erase(Element node) {
+    public void erase(Element node) {
         all("boundaryEvent").stream()
                 .filter(event -> event.getAttribute("attachedToRef").equals(id(node)))
                 .forEach(this::erase);
@@ -257,12 +257,12 @@ final class Sketch {
         delete(node);
     }
 
-    static void delete(Node node) {
+    public static void delete(Node node) {
         node.getParentNode().removeChild(node);
     }
 
     /** Swaps two neighbours. */
-    void swap(Element first, Element second) {
+    public void swap(Element first, Element second) {
         Element behind = next(second).orElseThrow();
         in(first).forEach(flow -> lead(flow, second));
         lead(out(second).get(0), first);
@@ -270,7 +270,7 @@ final class Sketch {
     }
 
     /** Makes two neighbours run in parallel. */
-    void beside(Element first, Element second) {
+    public void beside(Element first, Element second) {
         Element behind = next(second).orElseThrow();
         Element fork = add(first, "parallelGateway", "Fork");
         Element join = add(first, "parallelGateway", "Join");
@@ -294,14 +294,14 @@ final class Sketch {
     }
 
     /** Puts a text element before all others within an element. */
-    void first(Element element, String name, String text) {
+    public void first(Element element, String name, String text) {
         Element child = document.createElementNS(BPMN, "bpmn:" + name);
         child.setTextContent(text);
         element.insertBefore(child, element.getFirstChild());
     }
 
     /** Gives an element another id, also where others name it. */
-    void rename(Element element, String id) {
+    public void rename(Element element, String id) {
         String old = id(element);
         for (Element other : list(document.getDocumentElement(), "*")) {
             for (String reference : List.of("sourceRef", "targetRef", "attachedToRef", "id")) {
@@ -312,7 +312,7 @@ final class Sketch {
         }
     }
 
-    void timer(Element event, String duration) {
+    public void timer(Element event, String duration) {
         Element definition = document.createElementNS(BPMN, "bpmn:timerEventDefinition");
         Element time = document.createElementNS(BPMN, "bpmn:timeDuration");
         time.setAttributeNS("http://www.w3.org/2001/XMLSchema-instance", "xsi:type", "bpmn:tFormalExpression");
@@ -321,19 +321,19 @@ final class Sketch {
         event.appendChild(definition);
     }
 
-    void error(Element event) {
+    public void error(Element event) {
         event.appendChild(document.createElementNS(BPMN, "bpmn:errorEventDefinition"));
     }
 
     /** Copies the escalation of another end event to this one. */
-    void escalate(Element end, Element definition) {
+    public void escalate(Element end, Element definition) {
         Element same = (Element) definition.cloneNode(true);
         same.removeAttribute("id");
         end.appendChild(same);
     }
 
     /** Writes a text beside an element, and connects the two. */
-    void annotate(Element element, String text) {
+    public void annotate(Element element, String text) {
         Node scope = element.getParentNode();
         Element annotation = document.createElementNS(BPMN, "bpmn:textAnnotation");
         annotation.setAttribute("id", "Annotation_New");
@@ -349,16 +349,16 @@ final class Sketch {
     }
 
     /** Changes the type of an element, as the wrench in the Modeler does. */
-    void turnInto(String name, Element element) {
+    public void turnInto(String name, Element element) {
         document.renameNode(element, BPMN, "bpmn:" + name);
     }
 
-    void terminate(Element end) {
+    public void terminate(Element end) {
         end.appendChild(document.createElementNS(BPMN, "bpmn:terminateEventDefinition"));
     }
 
     /** Draws a sub-process around an element. */
-    void wrap(Element element) {
+    public void wrap(Element element) {
         Element around = add(element, "subProcess", "SubProcess_New");
         in(element).forEach(flow -> lead(flow, around));
         out(element).forEach(flow -> flow.setAttribute("sourceRef", id(around)));
@@ -371,7 +371,7 @@ final class Sketch {
                 .forEach(event -> event.setAttribute("attachedToRef", id(around)));
     }
 
-    void condition(Element flow, String text) {
+    public void condition(Element flow, String text) {
         Element condition = document.createElementNS(BPMN, "bpmn:conditionExpression");
         condition.setAttributeNS("http://www.w3.org/2001/XMLSchema-instance", "xsi:type", "bpmn:tFormalExpression");
         condition.setTextContent(text);
@@ -379,7 +379,7 @@ final class Sketch {
     }
 
     /** Adds a step. The parameters alternate between name and value. */
-    Element step(Element beside, String bean, String... parameters) {
+    public Element step(Element beside, String bean, String... parameters) {
         Element task = add(beside, "serviceTask", "Task_New");
         task.setAttributeNS(CAMUNDA, "camunda:delegateExpression", "${" + bean + "}");
         task.setAttributeNS(CAMUNDA, "camunda:asyncBefore", "true");

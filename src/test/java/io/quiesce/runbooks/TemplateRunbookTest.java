@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.runbooks.folder.Shipped;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

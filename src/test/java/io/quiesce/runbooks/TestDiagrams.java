@@ -1,10 +1,10 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.rules.DeploymentRules;
-import io.quiesce.runbooks.rules.Originals;
 import io.quiesce.runbooks.rules.RunbookRules;
-import io.quiesce.work.StepCatalogue;
+import io.quiesce.runbooks.rules.model.Originals;
 import java.util.Set;
 import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
+import io.quiesce.runs.search.RunSearch;
 import java.net.http.HttpResponse;
 import org.camunda.bpm.engine.HistoryService;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import io.quiesce.transcript.Sample;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quiesce.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

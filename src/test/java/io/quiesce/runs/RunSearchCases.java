@@ -6,6 +6,8 @@ import io.quiesce.command.Command;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Leases;
+import io.quiesce.runs.search.RunsByWord;
+import io.quiesce.runs.search.WordRange;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;

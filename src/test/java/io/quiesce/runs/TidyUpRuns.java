@@ -23,7 +23,7 @@ import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.task.Task;
 
 /** Drives runs of the runbook "Tidy up" and asks for their pages. The runs of earlier tests stay in the database. */
-interface TidyUpRuns extends PageRequests {
+public interface TidyUpRuns extends PageRequests {
 
     /** Markup, a terminal's colour code and an expression: a host may print them, and a person may type them. */
     String HOSTILE = "<script>alert('x')</script>\u001b[31m \"&\" ${7*7}";

@@ -5,7 +5,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.ApplicationContext;
 
 /** Connects {@link PageRequests} to the application of the test. */
-abstract class WithPages implements PageRequests {
+public abstract class WithPages implements PageRequests {
 
     @LocalServerPort
     int port;

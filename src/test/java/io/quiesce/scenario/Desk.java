@@ -2,7 +2,7 @@ package io.quiesce.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An HTTP client for the application, logged in as one person or anonymous. */
-final class Desk {
+public final class Desk {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(10)).build();
@@ -24,44 +24,44 @@ final class Desk {
     private final String base;
     private final String person;
 
-    Desk(int port, String person) {
+    public Desk(int port, String person) {
         this.base = "http://localhost:" + port;
         this.person = person;
     }
 
     /** An HTTP response. A body that is not JSON becomes a JSON string. */
-    record Answer(int status, JsonNode body) {
-        boolean ok() {
+    public record Answer(int status, JsonNode body) {
+        public boolean ok() {
             return status / 100 == 2;
         }
 
-        String message() {
+        public String message() {
             return body.path("message").asText(body.toString());
         }
     }
 
-    Answer get(String path) {
+    public Answer get(String path) {
         return send("GET", path, null);
     }
 
-    Answer post(String path, Object body) {
+    public Answer post(String path, Object body) {
         return send("POST", path, body);
     }
 
-    Answer put(String path, Object body) {
+    public Answer put(String path, Object body) {
         return send("PUT", path, body);
     }
 
-    Answer delete(String path) {
+    public Answer delete(String path) {
         return send("DELETE", path, null);
     }
 
-    Answer start(String runbook, Map<String, Object> values) {
+    public Answer start(String runbook, Map<String, Object> values) {
         return post("/engine-rest/process-definition/key/" + runbook + "/start", variables(values));
     }
 
     /** Downloads a file. Any status other than 200 fails the test. */
-    byte[] file(String path) {
+    public byte[] file(String path) {
         HttpResponse<byte[]> response = exchange("GET", path, null, HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() != 200) {
             throw new AssertionError(path + " answered " + response.statusCode());
@@ -105,7 +105,7 @@ final class Desk {
     }
 
     /** Variables as the engine's REST interface wants them. */
-    static Map<String, Object> variables(Map<String, Object> values) {
+    public static Map<String, Object> variables(Map<String, Object> values) {
         Map<String, Object> variables = new TreeMap<>();
         values.forEach((name, value) -> variables.put(name, Map.of("value", value)));
         return Map.of("variables", variables);

@@ -2,8 +2,8 @@ package io.quiesce.scenario;
 
 import io.quiesce.Stacks;
 import io.quiesce.Wire;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.inventory.Node;
+import io.quiesce.inventory.yaml.InventoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Puts each node of the lab's first cluster behind a {@link Wire}. The inventory written here reaches the nodes through
  * the wires, with their own host keys. The management controllers are still reached directly.
  */
-final class FarNodes implements AutoCloseable {
+public final class FarNodes implements AutoCloseable {
 
     private final Map<String, Wire> wires = new LinkedHashMap<>();
     private final Path inventory;
@@ -28,7 +28,7 @@ final class FarNodes implements AutoCloseable {
      * @param directory where the inventory and the host keys are written to
      * @param roundTrip what is added to each round trip
      */
-    FarNodes(Path lab, Path directory, Duration roundTrip) throws IOException {
+    public FarNodes(Path lab, Path directory, Duration roundTrip) throws IOException {
         Path near = lab.resolve("inventory.yml");
         Path nearKeys = lab.resolve("known_hosts");
         Path farKeys = directory.resolve("known_hosts");
@@ -47,12 +47,12 @@ final class FarNodes implements AutoCloseable {
         Files.writeString(farKeys, keys);
     }
 
-    Path inventory() {
+    public Path inventory() {
         return inventory;
     }
 
     /** Returns the number of connections opened to each node so far. */
-    Map<String, Integer> connections() {
+    public Map<String, Integer> connections() {
         Map<String, Integer> connections = new TreeMap<>();
         wires.forEach((node, wire) -> connections.put(node, wire.connections()));
         return connections;

@@ -2,8 +2,8 @@ package io.quiesce.scenario;
 
 import io.quiesce.Stacks;
 import io.quiesce.Wire;
-import io.quiesce.inventory.InventoryFile;
 import io.quiesce.inventory.Node;
+import io.quiesce.inventory.yaml.InventoryFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates additional nodes. Each is a node of {@code ovs-lab} behind its own wire, on a different port. */
-final class FurtherNodes implements AutoCloseable {
+public final class FurtherNodes implements AutoCloseable {
 
     private final Path near;
     private final Path nearKeys;
@@ -20,7 +20,7 @@ final class FurtherNodes implements AutoCloseable {
     private final List<String> keys;
     private final List<Wire> wires = new ArrayList<>();
 
-    FurtherNodes(Path lab) throws IOException {
+    public FurtherNodes(Path lab) throws IOException {
         near = lab.resolve("inventory.yml");
         nearKeys = lab.resolve("known_hosts");
         real = List.copyOf(InventoryFile.read(near, Stacks.KNOWN)
@@ -32,7 +32,7 @@ final class FurtherNodes implements AutoCloseable {
     }
 
     /** Adds a node and returns its port. */
-    int add() throws IOException {
+    public int add() throws IOException {
         Node node = real.get(wires.size() % real.size());
         Wire wire = new Wire(node.port());
         wires.add(wire);
@@ -43,12 +43,12 @@ final class FurtherNodes implements AutoCloseable {
         return wire.port();
     }
 
-    List<Wire> wires() {
+    public List<Wire> wires() {
         return List.copyOf(wires);
     }
 
     /** Writes an inventory of the lab's clusters and of further ones into a folder. */
-    Path writeInventory(Path folder, String clusters) throws IOException {
+    public Path writeInventory(Path folder, String clusters) throws IOException {
         Path farKeys = Files.write(folder.resolve("known_hosts"), keys);
         return Files.writeString(
                 folder.resolve("inventory.yml"),

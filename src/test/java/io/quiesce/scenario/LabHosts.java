@@ -15,9 +15,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The lab's own view of its hosts: the commands received, their effects and the power states. */
-final class LabHosts {
+public final class LabHosts {
 
-    static final String CLUSTER = "ovs-lab";
+    public static final String CLUSTER = "ovs-lab";
 
     // digest of the run, digest of the piece of work, node, what is done
     private static final Pattern COMMAND_ID =
@@ -26,32 +26,32 @@ final class LabHosts {
     private final Desk anonymous;
     private final String cluster;
 
-    LabHosts(int port) {
+    public LabHosts(int port) {
         this(port, CLUSTER);
     }
 
-    LabHosts(int port, String cluster) {
+    public LabHosts(int port, String cluster) {
         this.anonymous = new Desk(port, "");
         this.cluster = cluster;
     }
 
     /** Something that really changed on a node. */
-    record Effect(Instant time, String node, String effect, String object) {}
+    public record Effect(Instant time, String node, String effect, String object) {}
 
-    void reset() {
+    public void reset() {
         requireOk(anonymous.post("/lab/clusters/" + cluster + "/reset", Map.of()));
     }
 
-    void fault(String node, String fault, Map<String, Object> parameters) {
+    public void fault(String node, String fault, Map<String, Object> parameters) {
         requireOk(anonymous.put("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault, parameters));
     }
 
-    void mend(String node, String fault) {
+    public void mend(String node, String fault) {
         requireOk(anonymous.delete("/lab/clusters/" + cluster + "/nodes/" + node + "/faults/" + fault));
     }
 
     /** Pulls the plug of a node, or presses its button. */
-    void power(String node, String state) {
+    public void power(String node, String state) {
         requireOk(anonymous.post("/lab/clusters/" + cluster + "/nodes/" + node + "/power", Map.of("power", state)));
     }
 
@@ -67,19 +67,19 @@ final class LabHosts {
         return power;
     }
 
-    List<String> off() {
+    public List<String> off() {
         return power().entrySet().stream()
                 .filter(node -> node.getValue().equals("off"))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    List<String> nodes() {
+    public List<String> nodes() {
         return List.copyOf(power().keySet());
     }
 
     /** Every command line a node was sent. */
-    List<String> journal(String node) {
+    public List<String> journal(String node) {
         List<String> lines = new ArrayList<>();
         requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
@@ -88,7 +88,7 @@ final class LabHosts {
     }
 
     /** The nodes whose controllers were told to cut the power. */
-    List<String> cutOff() {
+    public List<String> cutOff() {
         return nodes().stream()
                 .filter(node -> requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/controller"))
                         .body()
@@ -98,7 +98,7 @@ final class LabHosts {
     }
 
     /** The ids of all commands that any node was sent. */
-    Set<String> commandIds() {
+    public Set<String> commandIds() {
         Set<String> ids = new TreeSet<>();
         for (String node : nodes()) {
             for (String line : journal(node)) {
@@ -109,7 +109,7 @@ final class LabHosts {
     }
 
     /** Returns the commands that are still running on a node, each in an open session. */
-    List<String> atWork(String node) {
+    public List<String> atWork(String node) {
         List<String> lines = new ArrayList<>();
         requireOk(anonymous.get("/lab/clusters/" + cluster + "/nodes/" + node + "/journal"))
                 .body()
@@ -122,7 +122,7 @@ final class LabHosts {
     }
 
     /** All effects of all nodes, in the order of time. */
-    List<Effect> effects() {
+    public List<Effect> effects() {
         List<Effect> effects = new ArrayList<>();
         for (JsonNode entry : requireOk(anonymous.get("/lab/clusters/" + cluster + "/effects"))
                 .body()) {
@@ -136,16 +136,16 @@ final class LabHosts {
         return effects;
     }
 
-    List<Effect> effects(String effect) {
+    public List<Effect> effects(String effect) {
         return effects().stream().filter(one -> one.effect().equals(effect)).toList();
     }
 
-    List<String> objectsOf(String effect) {
+    public List<String> objectsOf(String effect) {
         return effects(effect).stream().map(Effect::object).toList();
     }
 
     /** Each entry reads like "ovs-e1 db01". */
-    List<String> sortedNodesAndObjectsOf(String effect) {
+    public List<String> sortedNodesAndObjectsOf(String effect) {
         return effects(effect).stream()
                 .map(one -> one.node() + " " + one.object())
                 .sorted()
@@ -153,7 +153,7 @@ final class LabHosts {
     }
 
     /** Snapshots that were made and not deleted. */
-    List<String> snapshotsLeft() {
+    public List<String> snapshotsLeft() {
         List<String> left = new ArrayList<>();
         for (Effect effect : effects()) {
             if (effect.effect().equals("snapshot made")) {
@@ -166,7 +166,7 @@ final class LabHosts {
     }
 
     /** All effects of a whole shutdown of {@code ovs-lab} are there, each once. */
-    void assertShutDownWithEachActDoneOnce() {
+    public void assertShutDownWithEachActDoneOnce() {
         assertThat(off()).containsExactly("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
         assertThat(effects("vm shutdown asked"))
                 .extracting(Effect::object)

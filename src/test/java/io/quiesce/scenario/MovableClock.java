@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /** The clock of the application and of its engine, which a test may put forward. */
-final class MovableClock extends Clock {
+public final class MovableClock extends Clock {
 
     private volatile Duration ahead = Duration.ZERO;
 
@@ -23,12 +23,12 @@ final class MovableClock extends Clock {
         }
     }
 
-    void putForward(Duration by) {
+    public void putForward(Duration by) {
         ahead = ahead.plus(by);
         ClockUtil.offset(ahead.toMillis());
     }
 
-    void putRight() {
+    public void putRight() {
         ahead = Duration.ZERO;
         ClockUtil.reset();
     }

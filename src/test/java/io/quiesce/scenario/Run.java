@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A run as people see it over REST. */
-final class Run {
+public final class Run {
 
     /** Only a broken run takes this long, even on a busy machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -27,30 +27,30 @@ final class Run {
     private final String id;
     private final String businessKey;
 
-    Run(int port, String id) {
+    public Run(int port, String id) {
         this(port, id, LabHosts.CLUSTER);
     }
 
-    Run(int port, String id, String businessKey) {
+    public Run(int port, String id, String businessKey) {
         this.port = port;
         this.id = id;
         this.businessKey = businessKey;
     }
 
     /** Starts a runbook as the operator. A refusal fails the test. */
-    static Run start(int port, String runbook, Map<String, Object> values) {
+    public static Run start(int port, String runbook, Map<String, Object> values) {
         Desk.Answer answer = new Desk(port, "operator").start(runbook, values);
         assertThat(answer.status()).as(answer.body().toString()).isEqualTo(200);
         String node = values.containsKey("node") ? "/" + values.get("node") : "";
         return new Run(port, answer.body().path("id").asText(), values.get("cluster") + node);
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
     /** Starts the follow-up runbook that this run's page offers. */
-    Run next(String runbook) {
+    public Run next(String runbook) {
         Desk operator = new Desk(port, "operator");
         assertThat(operator.post("/runs/" + id + "/next", null).status()).isEqualTo(302);
         JsonNode begun = operator.get("/engine-rest/process-instance?processDefinitionKey=" + runbook)
@@ -59,13 +59,13 @@ final class Run {
     }
 
     /** Asserts that a step has failed with these words, and decides as the operator. */
-    void resolveFailure(String words, String decision) {
+    public void resolveFailure(String words, String decision) {
         assertThat(shown("Task_ResolveFailure", "failure").toString()).contains(words);
         decide("operator", "Task_ResolveFailure", decision);
     }
 
     /** The tasks of this run that wait now, by their ids in the diagram. */
-    List<String> tasks() {
+    public List<String> tasks() {
         List<String> keys = new ArrayList<>();
         openTasks().forEach(task -> keys.add(task.path("taskDefinitionKey").asText()));
         return keys;
@@ -78,7 +78,7 @@ final class Run {
     }
 
     /** Waits for a task; fails at once if the run ends or stops with an incident instead. */
-    String awaitTask(String key) {
+    public String awaitTask(String key) {
         return await().atMost(PATIENCE)
                 .pollInterval(LOOK_EVERY)
                 .until(
@@ -100,12 +100,12 @@ final class Run {
     }
 
     /** Completes a task. */
-    Desk.Answer answer(String person, String key, Map<String, Object> values) {
+    public Desk.Answer answer(String person, String key, Map<String, Object> values) {
         return new Desk(port, person).post("/engine-rest/task/" + awaitTask(key) + "/complete", Desk.variables(values));
     }
 
     /** Decides at a task and asserts that the answer is accepted. */
-    void decide(String person, String key, String decision) {
+    public void decide(String person, String key, String decision) {
         Desk.Answer answer = answer(person, key, Map.of("decision", decision, "comment", "because of the test"));
         assertThat(answer.status())
                 .as(key + " " + decision + ": " + answer.body())
@@ -113,7 +113,7 @@ final class Run {
     }
 
     /** An administrator writes process variables, as a mistaken program might. */
-    void write(Map<String, ?> variables) {
+    public void write(Map<String, ?> variables) {
         Map<String, Object> modifications = new HashMap<>();
         variables.forEach((name, value) -> modifications.put(name, Map.of("value", value)));
         assertThat(new Desk(port, "admin")
@@ -124,7 +124,7 @@ final class Run {
                 .isTrue();
     }
 
-    void approve() {
+    public void approve() {
         decide("operator", "Task_ApprovePlan", "approve");
     }
 
@@ -132,7 +132,7 @@ final class Run {
      * Waits for the end, and fails early if an unexpected task stays open. On a busy machine a task may appear briefly
      * and close by itself.
      */
-    String end() {
+    public String end() {
         AtomicLong lastWithoutTask = new AtomicLong(System.nanoTime());
         await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
             assertThat(incidents()).as("incidents").isEmpty();
@@ -161,12 +161,12 @@ final class Run {
         return failures.toString();
     }
 
-    boolean ended() {
+    public boolean ended() {
         String state = history().path("state").asText();
         return !state.equals("ACTIVE");
     }
 
-    String state() {
+    public String state() {
         return history().path("state").asText();
     }
 
@@ -176,12 +176,12 @@ final class Run {
                 .body();
     }
 
-    String outcome() {
+    public String outcome() {
         return variable("outcome");
     }
 
     /** How the run ended, as its page says it. */
-    String ending() {
+    public String ending() {
         return new Desk(port, "admin")
                 .get("/runs/" + id + "/live")
                 .body()
@@ -191,14 +191,14 @@ final class Run {
     }
 
     /** Returns the last value of a variable of the root process, or "" if there is none. */
-    String variable(String name) {
+    public String variable(String name) {
         JsonNode found = new Desk(port, "admin")
                 .get("/engine-rest/history/variable-instance?variableName=" + name + "&processInstanceId=" + id)
                 .body();
         return found.isEmpty() ? "" : found.get(0).path("value").asText();
     }
 
-    List<String> incidents() {
+    public List<String> incidents() {
         List<String> messages = new ArrayList<>();
         new Desk(port, "admin")
                 .get("/engine-rest/incident")
@@ -208,7 +208,7 @@ final class Run {
         return messages;
     }
 
-    Desk.Answer abort(String person, String reason) {
+    public Desk.Answer abort(String person, String reason) {
         return new Desk(port, person).post("/runs/" + id + "/abort", Map.of("reason", reason));
     }
 
@@ -216,7 +216,7 @@ final class Run {
      * Deletes the instance as Cockpit does. Retries after a locking error, which occurs when a step moves the run's
      * token at the same moment.
      */
-    void delete() {
+    public void delete() {
         await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
             Desk.Answer answer =
                     new Desk(port, "admin").delete("/engine-rest/process-instance/" + id + "?skipCustomListeners=true");
@@ -230,19 +230,19 @@ final class Run {
     }
 
     /** A Json variable that a task shows. */
-    JsonNode shown(String key, String variable) {
+    public JsonNode shown(String key, String variable) {
         return shown("operator", key, variable);
     }
 
     /** As {@link #shown(String, String)}, to somebody who may see the task. */
-    JsonNode shown(String person, String key, String variable) {
+    public JsonNode shown(String person, String key, String variable) {
         return new Desk(port, person)
                 .get("/engine-rest/task/" + awaitTask(key) + "/variables/" + variable + "?deserializeValue=false")
                 .body()
                 .path("value");
     }
 
-    static Map<String, Object> with(Map<String, Object> values, String name, Object value) {
+    public static Map<String, Object> with(Map<String, Object> values, String name, Object value) {
         Map<String, Object> all = new TreeMap<>(values);
         all.put(name, value);
         return all;

@@ -24,34 +24,34 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** The base of all scenarios. Each test starts with reset hosts and no run. */
 @InLab
-abstract class ScenarioIT {
+public abstract class ScenarioIT {
 
-    static final Map<String, Object> SHUTDOWN =
+    public static final Map<String, Object> SHUTDOWN =
             Map.of("cluster", LabHosts.CLUSTER, "reason", "power work in the server room");
 
     /** Whether the tests that evaluate all scenarios afterwards run too. */
     private static final boolean ALL_TESTS = Boolean.getBoolean("allTests");
 
     @LocalServerPort
-    int port;
+    public int port;
 
     @Autowired
-    JdbcClient jdbc;
+    public JdbcClient jdbc;
 
     @Autowired
-    CommandRunner wire;
+    public CommandRunner wire;
 
-    LabHosts hosts;
+    public LabHosts hosts;
 
     private Instant begun = Instant.now();
 
     /** The cluster of the lab that the scenarios are about. */
-    String cluster() {
+    public String cluster() {
         return LabHosts.CLUSTER;
     }
 
     @BeforeEach
-    void beginWithAllNew() {
+    public void beginWithAllNew() {
         hosts = new LabHosts(port, cluster());
         Desk admin = new Desk(port, "admin");
         JsonNode left = admin.get("/engine-rest/process-instance?rootProcessInstances=true")
@@ -107,12 +107,12 @@ abstract class ScenarioIT {
         }
     }
 
-    long leases() {
+    public long leases() {
         return jdbc.sql("select count(*) from lease").query(Long.class).single();
     }
 
     /** Makes Quiesce probe the nodes of an open failure at once, instead of after a minute. */
-    void lookNow(Run run) {
+    public void lookNow(Run run) {
         int before = looks(run);
         await().atMost(Duration.ofMinutes(1)).until(() -> {
             jdbc.sql(
@@ -133,7 +133,7 @@ abstract class ScenarioIT {
     }
 
     /** Who answered what about failures, and why. */
-    List<String> answersToFailures(Run run) {
+    public List<String> answersToFailures(Run run) {
         return jdbc.sql("select person || ': ' || choice || ': ' || comment_text from decision where root_id = ?"
                         + " and task = 'Task_ResolveFailure' order by no")
                 .param(run.id())
@@ -142,41 +142,41 @@ abstract class ScenarioIT {
     }
 
     /** Runs a command line on a node outside any run, and returns its output. */
-    String byHand(String node, String line) {
+    public String byHand(String node, String line) {
         Command command = Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30));
         return ((Exited) wire.run(new Target(cluster(), node), command)).out().text();
     }
 
-    Desk.Answer tryToStart(String person, Map<String, Object> values) {
+    public Desk.Answer tryToStart(String person, Map<String, Object> values) {
         return tryToStart(person, "open-vstorage-shutdown", values);
     }
 
-    Desk.Answer tryToStart(String person, String runbook, Map<String, Object> values) {
+    public Desk.Answer tryToStart(String person, String runbook, Map<String, Object> values) {
         return new Desk(port, person).start(runbook, values);
     }
 
-    Run start(Map<String, Object> values) {
+    public Run start(Map<String, Object> values) {
         return start("open-vstorage-shutdown", values);
     }
 
-    Run start(String runbook, Map<String, Object> values) {
+    public Run start(String runbook, Map<String, Object> values) {
         return Run.start(port, runbook, values);
     }
 
-    Run startAndApprove() {
+    public Run startAndApprove() {
         Run run = start(SHUTDOWN);
         run.approve();
         return run;
     }
 
-    long commands(Run run) {
+    public long commands(Run run) {
         return jdbc.sql("select count(*) from command where root_id = ?")
                 .param(run.id())
                 .query(Long.class)
                 .single();
     }
 
-    List<String> notes(Run run) {
+    public List<String> notes(Run run) {
         return jdbc.sql("select text from note where root_id = ? order by no")
                 .param(run.id())
                 .query(String.class)

@@ -16,7 +16,7 @@ import java.util.jar.JarOutputStream;
  * A pretended cluster of Open vStorage of any size: three masters, two backend nodes and the rest extras. Each fourth volume has
  * something left to flush.
  */
-record SizedCluster(String name, int nodes, int machines, int volumes) {
+public record SizedCluster(String name, int nodes, int machines, int volumes) {
 
     private static final String GUID = "6f0a1c9e-2b7d-4e58-8c31-94d5a7e0b2f6";
 
@@ -24,7 +24,7 @@ record SizedCluster(String name, int nodes, int machines, int volumes) {
     private static final int BACKENDS = 2;
 
     /** A jar that lets a lab pretend these clusters too, when it lies on the class path. */
-    static Path jar(Path directory, List<SizedCluster> clusters) throws IOException {
+    public static Path jar(Path directory, List<SizedCluster> clusters) throws IOException {
         Path jar = directory.resolve("clusters.jar");
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Hard-to-kill processes of a run on lab nodes: they ignore TERM, have their own sessions, or have no parent. */
-final class Stubborn {
+public final class Stubborn {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int OF_EACH_NODE = 3;
@@ -26,7 +26,7 @@ final class Stubborn {
 
     private Stubborn() {}
 
-    static Stubborn of(Run run, CommandRunner wire, String cluster, List<String> nodes) {
+    public static Stubborn of(Run run, CommandRunner wire, String cluster, List<String> nodes) {
         Stubborn stubborn = new Stubborn();
         String sleep = "sleep " + stubborn.seconds;
         String line = "trap '' TERM; setsid %s & (setsid sh -c '(%s &); exit 0' &); %s".formatted(sleep, sleep, sleep);
@@ -40,7 +40,7 @@ final class Stubborn {
     }
 
     /** Counts the processes in the process table of the test machine. */
-    long alive() {
+    public long alive() {
         return ProcessHandle.allProcesses()
                 .filter(process -> process.info()
                         .arguments()
@@ -50,7 +50,7 @@ final class Stubborn {
     }
 
     /** Waits until no process is left, and returns that time. */
-    Instant awaitGone() {
+    public Instant awaitGone() {
         await().atMost(PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(20))

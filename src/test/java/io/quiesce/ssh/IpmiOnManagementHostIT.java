@@ -17,7 +17,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
-import io.quiesce.openvstorage.OpenVStorage;
+import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PowerState;

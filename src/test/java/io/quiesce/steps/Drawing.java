@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import org.springframework.web.util.HtmlUtils;
 
 /** Draws a process of the shared steps from left to right. Each element is connected to the one drawn before it. */
-final class Drawing {
+public final class Drawing {
 
     private final String id;
     private final StringBuilder xml = new StringBuilder();
@@ -18,20 +18,20 @@ final class Drawing {
 
     private String flowId = "";
 
-    Drawing(String id) {
+    public Drawing(String id) {
         this.id = id;
         node("startEvent", "", "");
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
-    Drawing read(String line, String... inputs) {
+    public Drawing read(String line, String... inputs) {
         return command(line, "no", inputs);
     }
 
-    Drawing change(String line, String... inputs) {
+    public Drawing change(String line, String... inputs) {
         return command(line, "yes", inputs);
     }
 
@@ -42,7 +42,7 @@ final class Drawing {
     }
 
     /** @param inputs names and values in turn */
-    Drawing step(String bean, String... inputs) {
+    public Drawing step(String bean, String... inputs) {
         String mapping = pairs("<c:inputParameter name='%s'>%s</c:inputParameter>", inputs);
         node(
                 "serviceTask",
@@ -52,7 +52,7 @@ final class Drawing {
     }
 
     /** @param inputs names and values in turn */
-    Drawing call(String phase, String... inputs) {
+    public Drawing call(String phase, String... inputs) {
         String mapping = "<c:in businessKey='#{execution.processBusinessKey}'/>"
                 + "<c:in source='drainLimit' target='drainLimit'/>"
                 + pairs("<c:in target='%s' sourceExpression='%s'/>", inputs);
@@ -64,16 +64,16 @@ final class Drawing {
     }
 
     /** Takes the cluster lock, as the test has told that delegate. */
-    Drawing lock() {
+    public Drawing lock() {
         return step("delegateAsTold");
     }
 
-    Drawing survey() {
+    public Drawing survey() {
         return step("surveyHosts", "off", "yes");
     }
 
     /** What follows runs if the answer is {@code approve}. */
-    Drawing approval() {
+    public Drawing approval() {
         ask("Task_ApprovePlan", "approve,reject");
         String gateway = node("exclusiveGateway", "", "");
         when("${decision == 'reject'}").node("endEvent", "", "");
@@ -81,14 +81,14 @@ final class Drawing {
         return when("${decision == 'approve'}");
     }
 
-    Drawing ask(String task, String choices) {
+    public Drawing ask(String task, String choices) {
         String properties = "<c:properties><c:property name='choices' value='%s'/></c:properties>".formatted(choices);
         add(task, "userTask", "c:candidateGroups='operator'", extension(properties));
         return this;
     }
 
     /** Draws an exclusive gateway whose default flow leads to {@code otherwise}. No flow has a label. */
-    Drawing branch(String condition, Consumer<Drawing> then, Consumer<Drawing> otherwise) {
+    public Drawing branch(String condition, Consumer<Drawing> then, Consumer<Drawing> otherwise) {
         String fallback = newId("Flow");
         String split = node("exclusiveGateway", "name='Needed?' default='%s'".formatted(fallback), "");
         then.accept(when(condition));
@@ -100,7 +100,7 @@ final class Drawing {
     }
 
     /** @param join the type of the gateway at which the branches meet */
-    Drawing parallel(String join, Consumer<Drawing> one, Consumer<Drawing> other) {
+    public Drawing parallel(String join, Consumer<Drawing> one, Consumer<Drawing> other) {
         String fork = node("parallelGateway", "name='Fork'", "");
         one.accept(this);
         String meeting = node(join, "", "");
@@ -110,7 +110,7 @@ final class Drawing {
     }
 
     /** Draws {@code body}, and as long as the condition holds {@code wayBack} and {@code body} again. */
-    Drawing loop(Consumer<Drawing> body, String condition, Consumer<Drawing> wayBack) {
+    public Drawing loop(Consumer<Drawing> body, String condition, Consumer<Drawing> wayBack) {
         String join = node("exclusiveGateway", "", "");
         body.accept(this);
         String exit = newId("Flow");
@@ -126,7 +126,7 @@ final class Drawing {
     }
 
     /** Draws a sequential multi-instance sub-process. */
-    Drawing times(int count, Consumer<Drawing> body) {
+    public Drawing times(int count, Consumer<Drawing> body) {
         String loop = "<multiInstanceLoopCharacteristics isSequential='true'><loopCardinality>%d</loopCardinality>"
                 + "</multiInstanceLoopCharacteristics>";
         node("subProcess", "", loop.formatted(count) + inner("", body));
@@ -134,14 +134,14 @@ final class Drawing {
     }
 
     /** Draws an event sub-process that the message {@code Abort} starts. */
-    Drawing onAbort(Consumer<Drawing> body) {
+    public Drawing onAbort(Consumer<Drawing> body) {
         String content = inner("<messageEventDefinition messageRef='Message_Abort'/>", body);
         xml.append("<subProcess id='%s' triggeredByEvent='true'>%s</subProcess>".formatted(newId("Handler"), content));
         return this;
     }
 
     /** Lets the run go on through {@code handler} if the last activity fails. */
-    Drawing orElse(Consumer<Drawing> handler) {
+    public Drawing orElse(Consumer<Drawing> handler) {
         String activity = last;
         String join = node("exclusiveGateway", "", "");
         last = "";
@@ -151,7 +151,7 @@ final class Drawing {
     }
 
     /** Ends the process, and returns its file. */
-    String text() {
+    public String text() {
         return """
                 <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
                     xmlns:c="http://camunda.org/schema/1.0/bpmn" targetNamespace="test">

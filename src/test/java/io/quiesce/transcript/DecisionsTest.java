@@ -2,7 +2,15 @@ package io.quiesce.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.transcript.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.ForceToConfirm;
+import io.quiesce.transcript.decisions.ForcefulDecision;
+import io.quiesce.transcript.decisions.ListedObject;
+import io.quiesce.transcript.decisions.ObjectLists;
+import io.quiesce.transcript.decisions.Question;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;

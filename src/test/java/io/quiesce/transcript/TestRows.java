@@ -22,7 +22,7 @@ public final class TestRows {
         return database;
     }
 
-    static void migrate(DataSource database, String version) {
+    public static void migrate(DataSource database, String version) {
         Flyway.configure()
                 .dataSource(database)
                 .javaMigrations(new WordsOfEarlierRuns())

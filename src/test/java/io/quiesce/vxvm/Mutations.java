@@ -17,7 +17,7 @@ import java.util.function.Function;
  * Damages program output as a cut connection, a full disk or a careless patch might. It truncates and empties the text,
  * drops, doubles and swaps lines, and replaces characters and words. The seed is fixed.
  */
-final class Mutations {
+public final class Mutations {
 
     private static final long SEED = 20_090_114;
     private static final int AT_LEAST = 1_000;
@@ -77,14 +77,14 @@ final class Mutations {
     }
 
     /** Returns a random sample of {@link #of}, for slow parsers. */
-    static List<String> some(String whole, int count) {
+    public static List<String> some(String whole, int count) {
         List<String> texts = new ArrayList<>(of(whole));
         Collections.shuffle(texts, new Random(SEED));
         return texts.subList(0, Math.min(count, texts.size()));
     }
 
     /** Each damaged text must parse like the original, be refused, or pass the assertions of {@code permitted}. */
-    static <T> void hold(String whole, Function<List<String>, T> parser, BiConsumer<String, T> permitted) {
+    public static <T> void hold(String whole, Function<List<String>, T> parser, BiConsumer<String, T> permitted) {
         T right = parser.apply(whole.lines().toList());
         Set<String> texts = of(whole);
         int refused = 0;
@@ -105,7 +105,7 @@ final class Mutations {
     }
 
     /** Whether the text has this line, ignoring differences in whitespace. */
-    static boolean hasLine(String text, String line) {
+    public static boolean hasLine(String text, String line) {
         return text.lines().anyMatch(own -> narrow(own).equals(narrow(line)));
     }
 
@@ -114,7 +114,7 @@ final class Mutations {
     }
 
     /** How many lines of the text are not blank. */
-    static long filled(String text) {
+    public static long filled(String text) {
         return text.lines().filter(line -> !line.isBlank()).count();
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
  * Output of the real programs, with variants for undocumented cases. The numbers in the comments are sections of the
  * reference {@code vxvm.md}.
  */
-final class Samples {
+public final class Samples {
 
     /** 2.2, up to 5.0. */
-    static final String NODESTATE_OLD =
+    public static final String NODESTATE_OLD =
             """
             state: cluster member
                     nodeId=0
@@ -24,7 +24,7 @@ final class Samples {
             """;
 
     /** 2.2, from 5.1SP1 on, while the master role moves. */
-    static final String NODESTATE_SWITCHING =
+    public static final String NODESTATE_SWITCHING =
             """
             state: cluster member
             nodeId=0
@@ -43,17 +43,18 @@ final class Samples {
             """;
 
     /** The same output while the master role stays in place. */
-    static final String NODESTATE = NODESTATE_SWITCHING.substring(0, NODESTATE_SWITCHING.indexOf("state: master"));
+    public static final String NODESTATE =
+            NODESTATE_SWITCHING.substring(0, NODESTATE_SWITCHING.indexOf("state: master"));
 
     /** 2.2, guide 4.1 to 7.0. */
-    static final String NODESTATE_OUT =
+    public static final String NODESTATE_OUT =
             """
             state: out of cluster
             reason: user initiated stop
             """;
 
     /** 2.3, with more nodes. */
-    static final String NIDMAP =
+    public static final String NIDMAP =
             """
             Name                             CVM Nid    CM Nid     State
             serverA                         0          0          Joined: Master
@@ -63,17 +64,17 @@ final class Samples {
             """;
 
     /** 2.3. */
-    static final String NIDMAP_OUT = "Out of cluster: No mapping information available\n";
+    public static final String NIDMAP_OUT = "Out of cluster: No mapping information available\n";
 
     /** 2.4. */
-    static final String MODE =
+    public static final String MODE =
             """
             mode: enabled: cluster active - SLAVE
             master: mozart
             """;
 
     /** 2.4. */
-    static final String MODE_JOINING =
+    public static final String MODE_JOINING =
             """
             mode: enabled: cluster active - role not set
             master: mozart
@@ -82,10 +83,10 @@ final class Samples {
             """;
 
     /** 2.4. */
-    static final String MODE_OUT = "mode: enabled: cluster inactive\n";
+    public static final String MODE_OUT = "mode: enabled: cluster inactive\n";
 
     /** 2.5, with the header that is not confirmed, and more groups. */
-    static final String GROUPS =
+    public static final String GROUPS =
             """
             NAME         STATE                 ID
             mysharedg    enabled,shared,cds   1231954112.163.serverA
@@ -94,7 +95,7 @@ final class Samples {
             """;
 
     /** 2.6, with a second volume that is open. */
-    static final String VOLUMES =
+    public static final String VOLUMES =
             """
             Disk group: mysharedg
 
@@ -114,7 +115,7 @@ final class Samples {
             """;
 
     /** 2.6 and 2.7: the documented headers and records, for the same volumes. */
-    static final String RECORDS =
+    public static final String RECORDS =
             """
             Disk group: mysharedg
 
@@ -136,7 +137,7 @@ final class Samples {
             """;
 
     /** 2.7, whose row is not confirmed, plus a paused task with a parent. */
-    static final String TASKS =
+    public static final String TASKS =
             """
             TASKID  PTID TYPE/STATE    PCT   PROGRESS
                198           RDWRBACK/R 58.48%  0/20480000/11976704 VOLSTART mkting
@@ -144,7 +145,7 @@ final class Samples {
             """;
 
     /** 2.7, the usual layout. */
-    static final String STATISTICS =
+    public static final String STATISTICS =
             """
                                   OPERATIONS          BLOCKS           AVG TIME(ms)
             TYP NAME              READ     WRITE      READ     WRITE   READ  WRITE
@@ -153,7 +154,7 @@ final class Samples {
             """;
 
     /** Three fields, as the manual page describes {@code -f b}; the header is not confirmed. */
-    static final String STATISTICS_SHORT =
+    public static final String STATISTICS_SHORT =
             """
             TYP NAME              OPS     BLOCKS   AVG
             vol drlvol              0          0   0.0
@@ -161,7 +162,7 @@ final class Samples {
             """;
 
     /** 2.8, with a port that node 0 has left, one in jeopardy and one of CFS. */
-    static final String PORTS =
+    public static final String PORTS =
             """
             GAB Port Memberships
             ===============================================================
@@ -174,7 +175,7 @@ final class Samples {
             """;
 
     /** Not in the reference. Other programs in real use parse this layout. */
-    static final String FENCING =
+    public static final String FENCING =
             """
             I/O Fencing Cluster Information:
             ================================
@@ -193,7 +194,7 @@ final class Samples {
             """;
 
     /** 2.9, with a leaving system and a table that the parser skips. */
-    static final String SUMMARY =
+    public static final String SUMMARY =
             """
 
             -- SYSTEM STATE
@@ -216,7 +217,7 @@ final class Samples {
             """;
 
     /** 2.9, the table that an unconfigured cluster shows, with the nodes of 2.3. */
-    static final String CFS_NOT_CONFIGURED =
+    public static final String CFS_NOT_CONFIGURED =
             """
               NODE         CLUSTER MANAGER STATE            CVM STATE
             serverA        running                        not-running
@@ -228,7 +229,7 @@ final class Samples {
             """;
 
     /** The same layout of a cluster in which CVM runs. */
-    static final String CFS_TABLE =
+    public static final String CFS_TABLE =
             """
               NODE         CLUSTER MANAGER STATE            CVM STATE
             serverA        running                        running
@@ -238,7 +239,7 @@ final class Samples {
             """;
 
     /** 2.9, the blocks, without a mount. */
-    static final String CFS_BLOCKS =
+    public static final String CFS_BLOCKS =
             """
 
               Node             :  serverA
@@ -266,7 +267,7 @@ final class Samples {
             """;
 
     /** The same with mounts, whose columns are not confirmed, and two nodes that are not in the cluster. */
-    static final String CFS_MOUNTS =
+    public static final String CFS_MOUNTS =
             """
 
               Node             :  serverA
@@ -293,7 +294,7 @@ final class Samples {
             """;
 
     /** 2.9 {@code hagrp -state}, with the groups of the summary. */
-    static final String STATES =
+    public static final String STATES =
             """
             #Group       Attribute             System     Value
             cvm          State                 serverA    |ONLINE|
@@ -303,7 +304,7 @@ final class Samples {
             """;
 
     /** The same layout for other attributes. */
-    static final String GROUP_ATTRIBUTES =
+    public static final String GROUP_ATTRIBUTES =
             """
             #Group       Attribute             System     Value
             cvm          Frozen                global     0
@@ -317,7 +318,7 @@ final class Samples {
             """;
 
     /** The same layout for resources; flags with blanks and with underscores. */
-    static final String RESOURCES =
+    public static final String RESOURCES =
             """
             #Resource    Attribute             System     Value
             cvm_clus     Group                 global     cvm
@@ -348,14 +349,14 @@ final class Samples {
             ora_vol      CVMDeportOnOffline    global     1
             """;
 
-    static final String DEPENDENCIES =
+    public static final String DEPENDENCIES =
             """
             #Parent      Child      Relationship
             ora_sg       cvm        online local firm
             """;
 
     /** As the kernel prints it: a blank is an octal escape; devices and options as 2.6 and 2.9 have them. */
-    static final String MOUNTS =
+    public static final String MOUNTS =
             """
             /dev/sda1 / ext4 rw,relatime 0 0
             proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0
@@ -364,27 +365,27 @@ final class Samples {
             /dev/vx/dsk/localdg/home /home vxfs rw,delaylog 0 0
             """;
 
-    static final String EXPORTS =
+    public static final String EXPORTS =
             """
             /data/public	*(rw,sync,wdelay,hide,nocrossmnt,secure,root_squash,no_all_squash,no_subtree_check)
             /home	10.0.0.0/24(ro,sync,crossmnt)
             """;
 
-    static final String SWAPS =
+    public static final String SWAPS =
             """
             Filename				Type		Size		Used		Priority
             /dev/sda2                               partition	8388604		0		-2
             /data/swap\\040file                      file		1048572		0		-3
             """;
 
-    static final String LOOPS =
+    public static final String LOOPS =
             """
             /dev/loop0: [2049]:1835017 (/home/image.iso)
             /dev/loop1: []: (/data/image.img), offset 512
             """;
 
     /** The layout of lsof's manual page. */
-    static final String FILES =
+    public static final String FILES =
             """
             p4242
             coracle
@@ -402,15 +403,15 @@ final class Samples {
 
     private Samples() {}
 
-    static List<String> lines(String text) {
+    public static List<String> lines(String text) {
         return text.lines().toList();
     }
 
-    static Section answered(String text) {
+    public static Section answered(String text) {
         return new Section("part", 0, lines(text));
     }
 
-    static Section ended(int code, String text) {
+    public static Section ended(int code, String text) {
         return new Section("part", code, lines(text));
     }
 }

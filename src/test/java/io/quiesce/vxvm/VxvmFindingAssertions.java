@@ -10,30 +10,30 @@ import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 
 /** Assertions on the findings of a leave or a join. The {@code assertOnly} methods ignore findings that inform. */
-abstract class VxvmFindingAssertions {
+public abstract class VxvmFindingAssertions {
 
-    abstract List<Finding> findings();
+    public abstract List<Finding> findings();
 
     /** Returns the findings that block or need consent. */
-    List<Finding> graver() {
+    public List<Finding> graver() {
         return findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
                 .toList();
     }
 
-    void assertOnlyBlocks(String subject, String text) {
+    public void assertOnlyBlocks(String subject, String text) {
         assertThat(graver()).containsExactly(blocks(subject, text));
     }
 
-    void assertBlocks(String subject, String text) {
+    public void assertBlocks(String subject, String text) {
         assertThat(graver()).contains(blocks(subject, text));
     }
 
-    void assertOnlyAsks(String subject, String text) {
+    public void assertOnlyAsks(String subject, String text) {
         assertThat(graver()).containsExactly(needsConsent(subject, text));
     }
 
-    void assertInforms(String subject, String text) {
+    public void assertInforms(String subject, String text) {
         assertThat(findings()).contains(informs(subject, text));
     }
 }

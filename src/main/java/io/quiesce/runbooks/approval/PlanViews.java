@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.approval;
 
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.PlannedActs;

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import io.quiesce.plan.Naming;
 import java.util.List;
 import java.util.Map;

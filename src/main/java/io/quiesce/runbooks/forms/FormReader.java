@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.forms;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.json.Json;
+import io.quiesce.basics.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.rules;
 
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Submission;
 import java.util.List;
 
 /** The rules that each deployment must pass before it takes effect. */

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.sandbox;
 
-import io.quiesce.runbooks.rules.AllowedAccess;
+import io.quiesce.runbooks.rules.model.AllowedAccess;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;

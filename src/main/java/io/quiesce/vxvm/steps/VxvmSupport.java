@@ -1,16 +1,21 @@
 package io.quiesce.vxvm.steps;
 
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
-import io.quiesce.steps.Failures;
-import io.quiesce.steps.StackSupport;
-import io.quiesce.steps.StartSetting;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StartSetting;
 import io.quiesce.vxvm.Vxvm;
-import io.quiesce.work.Assignment;
-import io.quiesce.work.Failure;
+import io.quiesce.vxvm.steps.rejoin.ListWhatWasTaken;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -10,31 +10,31 @@
  * </thead>
  * <tbody>
  * <tr><td>{@code vxvm-clean-leave}</td>
- *     <td>{@link SurveyMember}; {@link ListWhatWasTaken} after an abandoned leave</td></tr>
- * <tr><td>{@code halt-applications}</td><td>{@link HaltServiceGroups}, {@link HaltOtherApplications}</td></tr>
+ *     <td>{@code SurveyMember}; {@code ListWhatWasTaken} after an abandoned leave</td></tr>
+ * <tr><td>{@code halt-applications}</td><td>{@code HaltServiceGroups}, {@code HaltOtherApplications}</td></tr>
  * <tr><td>{@code close-volumes}</td>
- *     <td>{@link SampleOpenVolumes}, {@link UnmountFileSystems}, {@link ProveVolumesClosed}</td></tr>
- * <tr><td>{@code hand-over-master}</td><td>{@link HandOverMaster}</td></tr>
- * <tr><td>{@code wait-until-node-may-leave}</td><td>{@link WaitUntilNodeMayLeave}</td></tr>
- * <tr><td>{@code leave-cluster}</td><td>{@link LeaveCluster}, {@link VerifyLeave}</td></tr>
- * <tr><td>{@code watch-recovery}</td><td>{@link SampleRecovery}</td></tr>
- * <tr><td>{@code vxvm-rejoin}</td><td>{@link SurveyBeforeRejoin}</td></tr>
- * <tr><td>{@code join-cluster}</td><td>{@link WaitForRecovery}, {@link JoinCluster}</td></tr>
+ *     <td>{@code SampleOpenVolumes}, {@code UnmountFileSystems}, {@code ProveVolumesClosed}</td></tr>
+ * <tr><td>{@code hand-over-master}</td><td>{@code HandOverMaster}</td></tr>
+ * <tr><td>{@code wait-until-node-may-leave}</td><td>{@code WaitUntilNodeMayLeave}</td></tr>
+ * <tr><td>{@code leave-cluster}</td><td>{@code LeaveCluster}, {@code VerifyLeave}</td></tr>
+ * <tr><td>{@code watch-recovery}</td><td>{@code SampleRecovery}</td></tr>
+ * <tr><td>{@code vxvm-rejoin}</td><td>{@code SurveyBeforeRejoin}</td></tr>
+ * <tr><td>{@code join-cluster}</td><td>{@code WaitForRecovery}, {@code JoinCluster}</td></tr>
  * <tr><td>{@code put-groups-back}</td>
- *     <td>{@link MountFileSystems}, {@link BringGroupsBack}, {@link MovePrimariesBack}</td></tr>
- * <tr><td>{@code vxvm-assess-recovery}</td><td>{@link AssessRecovery}</td></tr>
+ *     <td>{@code MountFileSystems}, {@code BringGroupsBack}, {@code MovePrimariesBack}</td></tr>
+ * <tr><td>{@code vxvm-assess-recovery}</td><td>{@code AssessRecovery}</td></tr>
  * </tbody>
  * </table>
  *
  * <h2>The point of no return</h2>
  *
- * <p>{@link LeaveCluster} first commits the record as "asked" and then sends the request. In the other order a killed
+ * <p>{@code LeaveCluster} first commits the record as "asked" and then sends the request. In the other order a killed
  * engine could come back to a node that is leaving, and to a run that people may still abort. The record is reset
  * only if the request was certainly not sent, or if the node refused.
  *
  * <p>A leave can be aborted only in the sub-process <i>Prepare leave</i>, before <i>Leave cluster</i>. So an abort
- * never races with the request. Long waits belong in {@link WaitUntilNodeMayLeave}, the last phase of {@code
- * prepare-leave}. {@link LeaveCluster} looks once more. If something is in the way then, a person can abandon the run but
+ * never races with the request. Long waits belong in {@code WaitUntilNodeMayLeave}, the last phase of {@code
+ * prepare-leave}. {@code LeaveCluster} looks once more. If something is in the way then, a person can abandon the run but
  * not abort it.
  *
  * <h2>The request is safe to repeat</h2>
@@ -53,11 +53,11 @@
  *
  * <p>VCS unmounts by force if necessary, and programs may lose data. So a group that only mounts goes offline when
  * its file systems have no user. <i>Offline anyway</i> needs two people, and covers only the holders they saw: see
- * {@link AgreedUse}.
+ * {@code AgreedUse}.
  *
  * <h2>A rejoin works from the record</h2>
  *
- * <p>A step writes each change into the {@link LeaveRecord} before requesting it. So a recorded change
+ * <p>A step writes each change into the {@code LeaveRecord} before requesting it. So a recorded change
  * may not have happened. A rejoin uses the record of the last run by which the node left, or may have left. A
  * successful rejoin closes that record. Without a record the node only joins.
  *

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
-import io.quiesce.vxvm.CfsNode;
-import io.quiesce.vxvm.CfsStatus;
-import io.quiesce.vxvm.MemberLook;
+import io.quiesce.vxvm.cluster.CfsNode;
+import io.quiesce.vxvm.cluster.CfsStatus;
+import io.quiesce.vxvm.probes.MemberLook;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

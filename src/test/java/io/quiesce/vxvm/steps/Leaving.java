@@ -3,21 +3,21 @@ package io.quiesce.vxvm.steps;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
-import io.quiesce.vxvm.Actor;
-import io.quiesce.vxvm.ClusterMode;
-import io.quiesce.vxvm.ClusterMount;
-import io.quiesce.vxvm.CvmRole;
-import io.quiesce.vxvm.GabPorts;
-import io.quiesce.vxvm.GroupMove;
-import io.quiesce.vxvm.IdMap;
-import io.quiesce.vxvm.LeavePlan;
-import io.quiesce.vxvm.Member;
-import io.quiesce.vxvm.Membership;
-import io.quiesce.vxvm.MembershipState;
-import io.quiesce.vxvm.Openness;
-import io.quiesce.vxvm.PrimaryMove;
-import io.quiesce.vxvm.ServiceGroup;
-import io.quiesce.vxvm.Vcs;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.ClusterMode;
+import io.quiesce.vxvm.cluster.CvmRole;
+import io.quiesce.vxvm.cluster.GabPorts;
+import io.quiesce.vxvm.cluster.IdMap;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.cluster.MembershipState;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.PrimaryMove;
+import io.quiesce.vxvm.vcs.GroupMove;
+import io.quiesce.vxvm.vcs.ServiceGroup;
+import io.quiesce.vxvm.vcs.Vcs;
+import io.quiesce.vxvm.volumes.ClusterMount;
+import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,15 +25,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /** vx3 leaves a cluster of three, and vx1 takes over its roles. */
-final class Leaving {
+public final class Leaving {
 
-    static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");
-    static final ClusterMount MONDAY = new ClusterMount("oradg/oravol", "/monday", "monday", false, "", "", "");
-    static final Openness CLOSED = new Openness(1, List.of(), List.of(), Map.of());
+    public static final ClusterMount DATA = new ClusterMount("oradg/oravol", "/data", "", false, "", "vx1.lab", "");
+    public static final ClusterMount MONDAY = new ClusterMount("oradg/oravol", "/monday", "monday", false, "", "", "");
+    public static final Openness CLOSED = new Openness(1, List.of(), List.of(), Map.of());
 
     private Leaving() {}
 
-    static LeavePlan plan(List<GroupMove> moves, List<PrimaryMove> primaries, String newMaster) {
+    public static LeavePlan plan(List<GroupMove> moves, List<PrimaryMove> primaries, String newMaster) {
         return new LeavePlan(
                 "vx",
                 "vx3",
@@ -50,15 +50,15 @@ final class Leaving {
                 List.of());
     }
 
-    static LeavePlan plan() {
+    public static LeavePlan plan() {
         return plan(List.of(), List.of(), "");
     }
 
-    static Openness mounted(ClusterMount... mounts) {
+    public static Openness mounted(ClusterMount... mounts) {
         return new Openness(1, List.of(), List.of(mounts), Map.of());
     }
 
-    static Membership membership(MembershipState state, Integer... leavers) {
+    public static Membership membership(MembershipState state, Integer... leavers) {
         return new Membership(
                 state,
                 "",
@@ -71,7 +71,7 @@ final class Leaving {
                 false);
     }
 
-    static Member member(String node, CvmRole role, String master, Integer... leavers) {
+    public static Member member(String node, CvmRole role, String master, Integer... leavers) {
         return new Member(
                 node,
                 node + ".lab",
@@ -90,7 +90,7 @@ final class Leaving {
                 Optional.empty());
     }
 
-    static Vcs vcs(String group, boolean frozen, String type, String... states) {
+    public static Vcs vcs(String group, boolean frozen, String type, String... states) {
         return new Vcs(
                 Map.of(),
                 List.of(new ServiceGroup(
@@ -107,11 +107,11 @@ final class Leaving {
                 List.of());
     }
 
-    static <T> Reading<T> silent() {
+    public static <T> Reading<T> silent() {
         return new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
     }
 
-    static <T> Reading<T> read(T value) {
+    public static <T> Reading<T> read(T value) {
         return new Reading.Read<>(value);
     }
 }

@@ -1,8 +1,0 @@
-package io.quiesce.lab;
-
-/** How the port responds to a connection attempt. */
-enum PortMode {
-    OPEN,
-    SILENT,
-    CLOSED
-}

@@ -1,0 +1,64 @@
+package io.quiesce.access.web;
+
+import io.quiesce.access.TooManyLogins;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.identity.Group;
+import org.springframework.security.authentication.AuthenticationProvider;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.InternalAuthenticationServiceException;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+
+/**
+ * Authenticates people against the engine's own logins.
+ *
+ * <p>After wrong passwords, the next attempt is delayed by some seconds, see {@code Guesses}. A refusal does not say why.
+ */
+final class EngineLogin implements AuthenticationProvider {
+
+    private final IdentityService identities;
+
+    EngineLogin(IdentityService identities) {
+        this.identities = identities;
+    }
+
+    boolean accepts(String user, String password) {
+        return !user.isEmpty() && !password.isEmpty() && identities.checkPassword(user, password);
+    }
+
+    /** Authenticates a user who already has a session; empty if the login has since been deleted. */
+    Optional<Authentication> sessionLogin(String user) {
+        return identities.createUserQuery().userId(user).count() == 1
+                ? Optional.of(authenticated(user))
+                : Optional.empty();
+    }
+
+    @Override
+    public Authentication authenticate(Authentication attempt) {
+        String user = attempt.getName();
+        try {
+            if (!(attempt.getCredentials() instanceof String password) || !accepts(user, password)) {
+                throw new BadCredentialsException("unknown login or wrong password");
+            }
+        } catch (TooManyLogins busy) {
+            throw new InternalAuthenticationServiceException(TooManyLogins.SENTENCE, busy);
+        }
+        return authenticated(user);
+    }
+
+    @Override
+    public boolean supports(Class<?> attempt) {
+        return UsernamePasswordAuthenticationToken.class.isAssignableFrom(attempt);
+    }
+
+    private Authentication authenticated(String user) {
+        List<String> groups = identities.createGroupQuery().groupMember(user).list().stream()
+                .map(Group::getId)
+                .toList();
+        return UsernamePasswordAuthenticationToken.authenticated(
+                user, null, AuthorityUtils.createAuthorityList(groups));
+    }
+}

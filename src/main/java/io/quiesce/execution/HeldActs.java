@@ -1,0 +1,97 @@
+package io.quiesce.execution;
+
+import io.quiesce.basics.Sha256;
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Output;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.transcript.Transcript;
+import java.time.Duration;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lets a step wait for a change that an earlier try left running, instead of starting a second copy. Thread-safe.
+ *
+ * <p>Each try of a step is a piece of work with command ids of its own, and its job directories are removed when it
+ * ends. A change that is sent through this class is held while its end is unknown: its directory stays on the node
+ * until a later try has collected the result, or the run is over.
+ *
+ * <p>The caller names a change by a {@code job}: any text that is the same in every try, such as the line as written.
+ */
+@Component
+public final class HeldActs {
+
+    private final JdbcClient jdbc;
+    private final Transcript transcript;
+
+    public HeldActs(JdbcClient jdbc, Transcript transcript) {
+        this.jdbc = jdbc;
+        this.transcript = transcript;
+    }
+
+    /** Starts or polls a change of this piece of work. Call {@link #awaitEarlier} first. */
+    public CommandResult run(Assignment assignment, Target target, String job, Command act) {
+        CommandResult result = assignment.runner().run(target, act);
+        String sql =
+                """
+                update command set job = :job, held = :held
+                where (job is null or held <> :held) and (outcome is null or outcome <> 'not started')
+                  and command_id = (
+                    select command_id from command
+                    where root_id = :root and work_id = :work and node = :node and kind = 'act' and line = :line
+                    order by no desc limit 1)""";
+        transcript.write(() -> statement(sql, assignment, target, job)
+                .param("held", !hasEnded(result))
+                .param("line", act.line())
+                .update());
+        return result;
+    }
+
+    /**
+     * Waits for the copy that an earlier try left on the node. It starts only if its launch never reached the node.
+     * Once the copy has ended, each call of this piece of work returns the same result.
+     *
+     * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
+     */
+    public Optional<CommandResult> awaitEarlier(Assignment assignment, Target target, String job, Duration deadline) {
+        return earlierCopy(assignment, target, job, deadline)
+                .map(copy -> run(assignment, target, job, copy.inHostLocale()))
+                .map(result -> result instanceof NotStarted silent
+                        ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
+                        : result);
+    }
+
+    /** Whether the change is known to run no longer, with or without an exit code. */
+    public static boolean hasEnded(CommandResult result) {
+        return result instanceof Exited || (result instanceof ConnectionLost lost && lost.hasEnded());
+    }
+
+    private Optional<Command> earlierCopy(Assignment assignment, Target target, String job, Duration deadline) {
+        String sql =
+                """
+                select c.command_id, c.line from command c
+                where c.root_id = :root and c.node = :node and c.job = :job and c.kept = true
+                  and c.work_id <> :work
+                  and not exists (select 1 from work w where w.id = c.work_id and w.state in ('QUEUED', 'RUNNING'))
+                  and (c.held = true
+                    or exists (select 1 from command o where o.command_id = c.command_id and o.work_id = :work))
+                order by c.no desc limit 1""";
+        return statement(sql, assignment, target, job)
+                .query((row, index) -> Command.act(row.getString("command_id"), row.getString("line"), deadline))
+                .optional();
+    }
+
+    private JdbcClient.StatementSpec statement(String sql, Assignment assignment, Target target, String job) {
+        return jdbc.sql(sql)
+                .param("root", assignment.rootId())
+                .param("work", assignment.workId())
+                .param("node", target.node())
+                .param("job", Sha256.of(job));
+    }
+}

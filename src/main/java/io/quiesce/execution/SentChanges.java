@@ -1,0 +1,87 @@
+package io.quiesce.execution;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.Output;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Follows changes to their end, for steps that decide by a probe. A probe may look right while the change still works:
+ * a service counts as stopped once its stop has begun. So such a step asks {@link #latest} before it trusts its probe.
+ * Thread-safe.
+ */
+@Component
+public final class SentChanges {
+
+    private static final String SENT_BY_WORK =
+            """
+            select sent_at, exit_code, own from (
+                select c.no, c.sent_at, c.exit_code, c.outcome, not exists (
+                    select 1 from command o
+                    where o.root_id = c.root_id and o.command_id = c.command_id and o.work_id <> c.work_id) as own
+                from command c
+                where c.root_id = :root and c.work_id = :work and c.node = :node and c.kind = 'act'
+                  and c.command_id like :id) as sent
+            where not own or outcome is null or outcome <> 'not started'
+            order by no""";
+
+    private final HeldActs held;
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    public SentChanges(HeldActs held, JdbcClient jdbc, Clock clock) {
+        this.held = held;
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /** A transcript line in which this piece of work started or polled a copy of the change. */
+    private record Recorded(boolean isOwn, Instant sentAt, boolean succeeded) {}
+
+    /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
+    public Optional<SentChange> latest(Assignment assignment, Target target, Command change) {
+        List<Recorded> recorded = recorded(assignment, target, change);
+        List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
+        if (!own.isEmpty()) {
+            CommandResult result = own.stream().anyMatch(Recorded::succeeded)
+                    ? new Exited(0, Output.EMPTY, Output.EMPTY)
+                    : send(assignment, target, change);
+            return Optional.of(new SentChange(result, true, since(own.get(0).sentAt())));
+        }
+        Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
+        return held.awaitEarlier(assignment, target, change.id(), change.deadline())
+                .map(result -> new SentChange(result, false, since(firstPoll)));
+    }
+
+    /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
+    public CommandResult send(Assignment assignment, Target target, Command change) {
+        return held.run(assignment, target, change.id(), change);
+    }
+
+    private List<Recorded> recorded(Assignment assignment, Target target, Command change) {
+        return jdbc.sql(SENT_BY_WORK)
+                .param("root", assignment.rootId())
+                .param("work", assignment.workId())
+                .param("node", target.node())
+                .param("id", "%." + change.id())
+                .query((row, index) -> new Recorded(
+                        row.getBoolean("own"),
+                        row.getObject("sent_at", OffsetDateTime.class).toInstant(),
+                        "0".equals(row.getString("exit_code"))))
+                .list();
+    }
+
+    private Duration since(Instant moment) {
+        return Duration.between(moment, Instant.now(clock));
+    }
+}

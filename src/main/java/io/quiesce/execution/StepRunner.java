@@ -1,0 +1,94 @@
+package io.quiesce.execution;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.execution.api.ActGuard;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.transcript.Superseded;
+import io.quiesce.transcript.TranscribingRunner;
+import io.quiesce.transcript.Transcript;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.stereotype.Component;
+
+/** Runs the step of a claimed piece of work on the calling thread. Thread-safe. */
+@Component
+final class StepRunner {
+
+    private static final Logger log = LoggerFactory.getLogger(StepRunner.class);
+
+    private final WorkRows rows;
+    private final Transcript transcript;
+    private final CommandRunner wire;
+    private final List<ActGuard> guards;
+    private final BeanFactory beans;
+    private final HostLeftovers leftovers;
+    private final StepEndings endings;
+
+    StepRunner(
+            WorkRows rows,
+            Transcript transcript,
+            CommandRunner wire,
+            List<ActGuard> guards,
+            BeanFactory beans,
+            HostLeftovers leftovers,
+            StepEndings endings) {
+        this.rows = rows;
+        this.transcript = transcript;
+        this.wire = wire;
+        this.guards = List.copyOf(guards);
+        this.beans = beans;
+        this.leftovers = leftovers;
+        this.endings = endings;
+    }
+
+    /**
+     * Runs the step and stores how it ended.
+     *
+     * @param abandoned whether to store nothing, because the work is cancelled or a stopping engine will requeue it
+     * @return the pause after which the work is due again, if it was postponed
+     */
+    Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
+        leftovers.removeInheritedFiles(item.rootId());
+        TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
+        flight.begun(item.rootId(), runner);
+        Outcome outcome;
+        try {
+            outcome = runFenced(item, runner);
+        } catch (StepRefused refused) {
+            outcome = Outcome.failed(refused.failure());
+        } catch (Superseded superseded) {
+            log.warn("step {} of run {}: {}", item.step(), item.rootId(), superseded.getMessage());
+            return Optional.empty();
+        } catch (RuntimeException | Error e) {
+            return abandoned.getAsBoolean() ? Optional.empty() : endings.settleThrown(item, e);
+        }
+        return abandoned.getAsBoolean() ? Optional.empty() : endings.settle(item, outcome, runner);
+    }
+
+    private Outcome runFenced(WorkItem item, TranscribingRunner runner) {
+        Step step = beans.getBean(item.bean(), Step.class);
+        return transcript.within(() -> rows.isOurs(item.id()), () -> {
+            if (item.movesToken() && !step.endsOvertaken()) {
+                leftovers.endOvertaken(item, runner);
+            }
+            return step.run(guarded(item, step, runner));
+        });
+    }
+
+    /** The first guard is the outermost, so it checks first. */
+    private Assignment guarded(WorkItem item, Step step, CommandRunner runner) {
+        Assignment assignment = item.assignment(runner);
+        for (int i = guards.size() - 1; i >= 0; i--) {
+            assignment = item.assignment(guards.get(i).guarded(assignment, step));
+        }
+        return assignment;
+    }
+}

@@ -1,0 +1,5 @@
+/** What a step sees of the engine: its interface, its assignment, its outcome and its description. */
+@NullMarked
+package io.quiesce.execution.api;
+
+import org.jspecify.annotations.NullMarked;

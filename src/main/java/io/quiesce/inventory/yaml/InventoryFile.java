@@ -1,0 +1,139 @@
+package io.quiesce.inventory.yaml;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Stack;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/**
+ * Reads the inventory file. Stateless and thread-safe.
+ *
+ * <p>{@code inventory/sample.yml} documents the format. The file is read as a tree of strings, so YAML tags cannot
+ * instantiate objects.
+ */
+public final class InventoryFile {
+
+    private static final Pattern ODD_BLANK = Pattern.compile("[\\p{Zs}&&[^ ]]");
+
+    static final int MAX_BYTES = 4 * 1024 * 1024;
+
+    /** The remedy for an inventory that is too large. */
+    static final String SPLIT = "divide the clusters among several installations of Quiesce";
+
+    private InventoryFile() {}
+
+    /**
+     * Reads and validates a file.
+     *
+     * @param builtInStacks the stacks with built-in support
+     * @param file paths inside it are relative to its folder; {@code ~} is the home of the user who runs Quiesce
+     * @throws InventoryFaults with all faults, also if the file is missing, empty or not YAML
+     */
+    public static Inventory read(Path file, List<Stack> builtInStacks) {
+        return read(file, builtInStacks, Path.of(System.getProperty("user.home", "/")));
+    }
+
+    static Inventory read(Path file, List<Stack> builtInStacks, Path home) {
+        List<FaultInInventory> faults = new ArrayList<>();
+        Path absolute = file.toAbsolutePath();
+        Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
+        Optional<Inventory> inventory = tree(file, faults)
+                .map(tree -> new Branch(Branch.ROOT, tree, faults).fields("quiesce"))
+                .flatMap(top -> top.require("quiesce", "ssh and clusters"))
+                .map(new InventoryReader(grammar, builtInStacks)::read);
+        if (!faults.isEmpty()) {
+            throw InventoryFaults.of(file, faults);
+        }
+        return inventory.orElseThrow();
+    }
+
+    private static Optional<Node> tree(Path file, List<FaultInInventory> faults) {
+        try (InputStream input = Files.newInputStream(file)) {
+            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+            if (bytes.length <= MAX_BYTES) {
+                return tree(text(bytes), faults);
+            }
+            faults.add(faultOfFile("larger than %d MiB".formatted(MAX_BYTES >> 20), "no more than that: " + SPLIT));
+        } catch (NoSuchFileException missing) {
+            faults.add(faultOfFile("no such file", "an inventory; inventory/sample.yml shows one"));
+        } catch (CharacterCodingException binary) {
+            faults.add(faultOfFile("not UTF-8", "a text file in UTF-8"));
+        } catch (IOException unreadable) {
+            faults.add(faultOfFile("cannot be read: " + unreadable, "a file that the user who runs Quiesce can read"));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Node> tree(String text, List<FaultInInventory> faults) {
+        try {
+            Optional<Node> tree = YamlTree.parse(text, faults).filter(root -> !Tag.NULL.equals(root.getTag()));
+            if (tree.isEmpty() && faults.isEmpty()) {
+                faults.add(faultOfFile("an empty file", "the key quiesce with ssh and clusters"));
+            }
+            return tree;
+        } catch (MarkedYAMLException broken) {
+            faults.add(oddBlank(text).orElseGet(() -> notYaml(broken)));
+        } catch (YAMLException broken) {
+            faults.add(faultOfFile("no YAML: " + broken.getMessage(), "a YAML file"));
+        }
+        return Optional.empty();
+    }
+
+    private static String text(byte[] bytes) throws CharacterCodingException {
+        Charset charset = isUtf16(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    }
+
+    /** Detects UTF-16, which some Windows editors write: a byte-order mark, then a two-byte ASCII character. */
+    private static boolean isUtf16(byte[] bytes) {
+        return bytes.length > 3
+                && ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE && bytes[2] != 0 && bytes[3] == 0)
+                        || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0));
+    }
+
+    private static FaultInInventory faultOfFile(String value, String expected) {
+        return new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected);
+    }
+
+    /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */
+    private static Optional<FaultInInventory> oddBlank(String text) {
+        List<String> lines = text.lines().toList();
+        for (int line = 0; line < lines.size(); line++) {
+            Matcher blank = ODD_BLANK.matcher(lines.get(line));
+            if (blank.find()) {
+                int character = blank.group().charAt(0);
+                String value = "the blank U+%04X at column %d".formatted(character, blank.start() + 1);
+                return Optional.of(
+                        new FaultInInventory(Branch.ROOT, OptionalInt.of(line + 1), value, "ordinary blanks"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static FaultInInventory notYaml(MarkedYAMLException broken) {
+        Mark mark = broken.getProblemMark();
+        if (mark == null) {
+            return faultOfFile("no YAML: " + broken.getProblem(), "a YAML file");
+        }
+        String value = "no YAML at column " + (mark.getColumn() + 1) + ": " + broken.getProblem();
+        return new FaultInInventory(Branch.ROOT, OptionalInt.of(mark.getLine() + 1), value, "a YAML file");
+    }
+}

@@ -1,0 +1,3 @@
+package io.quiesce.metrics;
+
+record RunCount(String runbook, String cluster, long number) {}

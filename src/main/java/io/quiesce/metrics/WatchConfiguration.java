@@ -1,0 +1,45 @@
+package io.quiesce.metrics;
+
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.quiesce.execution.engines.Presence;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.deploy.NotDeployed;
+import java.time.Clock;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Registers the metrics and the health indicator of Quiesce with Spring Boot's actuator. */
+@Configuration(proxyBeanMethods = false)
+class WatchConfiguration {
+
+    /** Spring Boot adds the JVM's metrics to this registry and serves it at {@code /actuator/prometheus}. */
+    @Bean
+    PrometheusRegistry prometheusRegistry() {
+        return new PrometheusRegistry();
+    }
+
+    @Bean
+    Figures figures(
+            PrometheusRegistry registry,
+            Counting counting,
+            Inventory inventory,
+            NotDeployed notDeployed,
+            Presence presence,
+            Clock clock) {
+        Figures figures =
+                new Figures(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
+        registry.register(figures);
+        return figures;
+    }
+
+    /**
+     * Reports whether this engine may act, as part of readiness. This also reveals an unreachable or full database,
+     * because each heartbeat writes to it. The check itself is cheap and never waits for a connection.
+     */
+    @Bean
+    HealthIndicator engineHealthIndicator(Presence presence) {
+        return () -> (presence.mayAct() ? Health.up() : Health.outOfService()).build();
+    }
+}

@@ -1,6 +1,0 @@
-package io.quiesce.notices;
-
-enum NoticeChannel {
-    MAIL,
-    WEBHOOK
-}

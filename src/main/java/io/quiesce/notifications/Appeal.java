@@ -1,0 +1,54 @@
+package io.quiesce.notifications;
+
+import io.quiesce.notifications.channels.HomeAddress;
+import io.quiesce.notifications.channels.Receivers;
+import io.quiesce.notifications.message.Notice;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Notifies one group, once, of a question that belongs to no run. Uses the caller's transaction. */
+@Component
+public final class Appeal {
+
+    private final MatterRows rows;
+    private final Matters matters;
+    private final Outbox outbox;
+    private final Receivers receivers;
+    private final HomeAddress home;
+    private final Clock clock;
+
+    Appeal(MatterRows rows, Matters matters, Outbox outbox, Receivers receivers, HomeAddress home, Clock clock) {
+        this.rows = rows;
+        this.matters = matters;
+        this.outbox = outbox;
+        this.receivers = receivers;
+        this.home = home;
+        this.clock = clock;
+    }
+
+    /** Whether the group has an address. */
+    public boolean reaches(String group) {
+        return !receivers.routes(List.of(group)).isEmpty();
+    }
+
+    /**
+     * Queues the message. {@link Delivery} sends it shortly afterwards.
+     *
+     * @param subject the unique key of the question, at most 64 characters
+     * @param question one sentence that does not name the cluster
+     * @param page the page on which people answer, such as {@code runs}
+     */
+    public void ask(String subject, String group, String cluster, String question, String detail, String page) {
+        Instant now = Instant.now(clock);
+        Matter matter = rows.recordAppeal(subject, now);
+        Notice notice = Notice.appeal(subject, cluster, question, detail, List.of(group), now, home.ofPage(page));
+        outbox.queue(matter, List.of(group), notice);
+    }
+
+    /** Closes a question that no longer needs an answer. */
+    public void close(String subject, String how) {
+        rows.of(subject).ifPresent(matter -> matters.close(matter, how, Instant.now(clock)));
+    }
+}

@@ -1,0 +1,6 @@
+package io.quiesce.notifications.message;
+
+public enum NoticeChannel {
+    MAIL,
+    WEBHOOK
+}

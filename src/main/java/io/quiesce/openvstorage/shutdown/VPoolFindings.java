@@ -1,0 +1,131 @@
+package io.quiesce.openvstorage.shutdown;
+
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Reading.Read;
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Address;
+import io.quiesce.openvstorage.node.NodeReadings;
+import io.quiesce.openvstorage.vms.MachineListing;
+import io.quiesce.openvstorage.volumes.EdgeClient;
+import io.quiesce.openvstorage.volumes.PoolFault;
+import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeReport;
+import io.quiesce.openvstorage.volumes.VolumeSample;
+import io.quiesce.openvstorage.volumes.VolumeState;
+import io.quiesce.plan.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Decides what the volumes of the leaving nodes, and their clients, mean for a shutdown. Pure. */
+final class VPoolFindings {
+
+    private final Survey survey;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private VPoolFindings(Survey survey) {
+        this.survey = survey;
+    }
+
+    static List<Finding> of(Survey survey, List<Target> leaving, VolumeSample sample) {
+        VPoolFindings rules = new VPoolFindings(survey);
+        sample.notRead().forEach(rules::reportUnlistedNode);
+        sample.faults().forEach(rules::reportPoolFaults);
+        sample.silentPools().forEach(vpool -> rules.findings.add(needsConsent(vpool, VPoolSentences.POOL_UNLISTED)));
+        sample.volumesByVPool().forEach((vpool, volumes) -> {
+            rules.checkStuckVolumes(vpool, volumes);
+            rules.checkOldSnapshots(vpool, volumes);
+            rules.checkTransactionLogs(vpool, volumes);
+        });
+        leaving.forEach(rules::reportUnlistedClients);
+        leaving.forEach(rules::checkOutsideClients);
+        return rules.findings;
+    }
+
+    private void reportUnlistedNode(Target target, String why) {
+        findings.add(
+                needsConsent(target.node(), VPoolSentences.nodeUnlisted(why)).ofKind("volumes"));
+    }
+
+    private void reportPoolFaults(Target target, List<PoolFault> faults) {
+        for (PoolFault fault : faults) {
+            findings.add(
+                    needsConsent(target.node(), VPoolSentences.poolFault(fault)).ofKind("volumes of " + fault.vpool()));
+        }
+    }
+
+    private void checkStuckVolumes(String vpool, List<Volume> volumes) {
+        List<String> silentNodes = NodeReadings.failures(survey.nodes()).keySet().stream()
+                .filter(target -> !survey.off().contains(target))
+                .map(Target::node)
+                .sorted()
+                .toList();
+        Map<VolumeState, List<Volume>> stuckByState =
+                volumes.stream().filter(volume -> volume.state().stuck()).collect(Collectors.groupingBy(Volume::state));
+        stuckByState.forEach((state, stuck) -> {
+            String text = state == VolumeState.UNOWNED && !silentNodes.isEmpty()
+                    ? VPoolSentences.ownerIsSilent(stuck, silentNodes, survey.diskNames())
+                    : VPoolSentences.cannotBeFlushed(stuck, state, survey.diskNames());
+            findings.add(needsConsent(vpool, text).ofKind("not flushed, " + state.word()));
+        });
+    }
+
+    private void checkOldSnapshots(String vpool, List<Volume> volumes) {
+        if (volumes.stream().anyMatch(volume -> !volume.snapshots().isEmpty())) {
+            findings.add(informs(vpool, VPoolSentences.oldSnapshots(volumes)));
+        }
+    }
+
+    private void checkTransactionLogs(String vpool, List<Volume> volumes) {
+        List<Volume> lagging = volumes.stream().filter(Volume::hasLaggingDtl).toList();
+        if (!lagging.isEmpty()) {
+            findings.add(informs(vpool, VPoolSentences.dtlLags(lagging)));
+        }
+    }
+
+    /** Reports where a node cannot list its clients: a volumedriver is too old, or the NFS clients were not read. */
+    private void reportUnlistedClients(Target target) {
+        for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
+            findings.add(informs(vpool, VPoolSentences.TOO_OLD_TO_LIST_CLIENTS));
+        }
+        if (nfsClients(target) instanceof NotRead<Set<String>> failed) {
+            findings.add(needsConsent(target.node(), VPoolSentences.nfsUnread(failed.why()))
+                    .ofKind("NFS"));
+        }
+    }
+
+    /** Asks for consent if machines outside the cluster use this node's storage, over the Edge protocol or NFS. */
+    private void checkOutsideClients(Target target) {
+        Map<String, Set<String>> usesByAddress = new TreeMap<>();
+        for (EdgeClient client : survey.edgeClients(target)) {
+            Set<String> uses = usesByAddress.computeIfAbsent(client.address(), any -> new TreeSet<>());
+            uses.add(client.vpool() + "/" + client.volume());
+        }
+        for (String address : nfsClients(target).asOptional().orElse(Set.of())) {
+            usesByAddress.computeIfAbsent(address, any -> new TreeSet<>()).add("NFS");
+        }
+        usesByAddress.keySet().removeIf(this::isOfCluster);
+        if (!usesByAddress.isEmpty()) {
+            findings.add(needsConsent(target.node(), VPoolSentences.outsideClients(usesByAddress))
+                    .ofKind("clients " + usesByAddress.keySet()));
+        }
+    }
+
+    private Reading<Set<String>> nfsClients(Target target) {
+        return survey.machinesOn(target).map(MachineListing::nfsClients).orElse(new Read<>(Set.of()));
+    }
+
+    private boolean isOfCluster(String address) {
+        return address.startsWith("127.")
+                || Address.same(address, "::1")
+                || survey.cluster().nodes().stream().anyMatch(node -> Address.same(node.address(), address));
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.openvstorage.steps.flush;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.Volumes;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Decision;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Templates get no snapshot. A volume that cannot be flushed, such as a halted one, does not count as "not flushed
+ * yet". The step fails instead, and a person decides.
+ */
+@Described(
+        name = "Begin flush",
+        version = 2,
+        text = "The step makes one snapshot of each volume of the approved plan, on the node that owns "
+                + "the volume. When a snapshot is in the backend, all data written before it is there too.",
+        destructive = true,
+        plan = true,
+        owes = "deleteSnapshots")
+@Component
+public final class BeginFlush implements Step {
+
+    private final FlushPhase phase;
+    private final ShutdownRecords records;
+    private final Decisions decisions;
+
+    BeginFlush(FlushPhase phase, ShutdownRecords records, Decisions decisions) {
+        this.phase = phase;
+        this.records = records;
+        this.decisions = decisions;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        if (isRetry(records.of(rootId), decisions.latestAbout(rootId, FlushPhase.STEPS))) {
+            Outcome removed = phase.run(assignment, name(), Volumes::end, ended -> Outcome.done());
+            if (!(removed instanceof Outcome.Done)) {
+                return removed;
+            }
+        }
+        records.change(rootId, record -> record.withFlushed(true));
+        return phase.run(assignment, name(), Volumes::begin, begun -> {
+            List<Volume> stuck = begun.sample().stuck(begun.leftOut());
+            if (stuck.isEmpty()) {
+                return Outcome.done();
+            }
+            return Outcome.failed(FlushSentences.stuck(name(), begun, stuck));
+        });
+    }
+
+    /** Whether a person chose to retry the flush. The old snapshots lack the data written since the first attempt. */
+    static boolean isRetry(ShutdownRecord record, Optional<Decision> last) {
+        return record.flushed()
+                && last.filter(decision -> decision.is(Decision.RETRY)).isPresent();
+    }
+}

@@ -1,0 +1,137 @@
+package io.quiesce.openvstorage.steps.flush;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.VPool;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.volumes.VPoolProbe;
+import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeSample;
+import io.quiesce.openvstorage.volumes.Volumes;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.steps.support.StackRemains;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Removes a run's snapshots and probe files from the volumes and vPools of its cluster. Safe to repeat. */
+@Component
+public final class LeftOnVolumes {
+
+    private final ApprovedPlan plans;
+    private final ShutdownRecords records;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Leases leases;
+    private final Inventory inventory;
+    private final FanOut fanOut;
+
+    LeftOnVolumes(
+            ApprovedPlan plans,
+            ShutdownRecords records,
+            RecordPerRun<HealthRecord> healthRecords,
+            Leases leases,
+            Inventory inventory,
+            FanOut fanOut) {
+        this.plans = plans;
+        this.records = records;
+        this.healthRecords = healthRecords;
+        this.leases = leases;
+        this.inventory = inventory;
+        this.fanOut = fanOut;
+    }
+
+    public StackRemains remove(Assignment assignment) {
+        List<String> done = new ArrayList<>();
+        List<String> left = new ArrayList<>();
+        removeSnapshots(assignment, done, left);
+        removeProbeFiles(assignment, done, left);
+        return new StackRemains(done, left);
+    }
+
+    private void removeSnapshots(Assignment assignment, List<String> done, List<String> left) {
+        String rootId = assignment.rootId();
+        if (!records.of(rootId).flushed()) {
+            return;
+        }
+        Optional<ShutdownPlan> plan =
+                plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+        if (plan.isEmpty()) {
+            return;
+        }
+        String snapshot = LeftoverNames.snapshot(rootId);
+        Volumes volumes = new Volumes(assignment.runner());
+        VolumeSample ended =
+                PlannedFlush.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
+
+        List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
+        for (Volume volume : ended.unflushedVolumes(Set.copyOf(plan.get().leftOut()))) {
+            doubts.add(volume.key() + ": a snapshot named " + snapshot + " may be left: "
+                    + volume.state().word());
+        }
+        if (doubts.isEmpty()) {
+            records.change(rootId, record -> record.withFlushed(false));
+            done.add("no snapshot of this run is left");
+        }
+        left.addAll(doubts);
+    }
+
+    private void removeProbeFiles(Assignment assignment, List<String> done, List<String> left) {
+        String rootId = assignment.rootId();
+        List<String> places = healthRecords.of(rootId).probed();
+        if (places.isEmpty()) {
+            return;
+        }
+        String clusterName = leases.ofRun(rootId).cluster();
+        Optional<Cluster> cluster = inventory.cluster(clusterName);
+        if (cluster.isEmpty()) {
+            places.forEach(place -> left.add(
+                    "%s: files of a probe may be left: the inventory has no cluster %s".formatted(place, clusterName)));
+            return;
+        }
+        List<String> notGone = new ArrayList<>();
+        for (String place : places) {
+            removeProbeFilesAt(place, cluster.get(), assignment).ifPresent(problem -> {
+                notGone.add(place);
+                left.add(problem);
+            });
+        }
+        healthRecords.change(rootId, record -> record.withProbed(notGone));
+        if (notGone.isEmpty()) {
+            done.add("no file of a probe is left on a vPool");
+        }
+    }
+
+    /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
+    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Assignment assignment) {
+        Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
+        String name = place.substring(place.indexOf('/') + 1);
+        Optional<VPool> vpool = cluster.vpools().stream()
+                .filter(pool -> pool.name().equals(name))
+                .findFirst();
+        if (vpool.isEmpty()) {
+            return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
+        }
+        VPoolProbe probe = new VPoolProbe(assignment.runner());
+        String mark = LeftoverNames.runMark(assignment.rootId());
+        Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
+        if (reading instanceof Reading.NotRead<?> failed) {
+            return Optional.of(place + ": files of a probe may be left: " + failed.why());
+        }
+        List<String> files = reading.orElseThrow();
+        return files.isEmpty()
+                ? Optional.empty()
+                : Optional.of(target.node() + ": files of a probe are left: " + String.join(", ", files));
+    }
+}

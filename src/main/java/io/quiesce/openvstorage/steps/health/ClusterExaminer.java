@@ -1,0 +1,143 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.VPool;
+import io.quiesce.lease.Lease;
+import io.quiesce.openvstorage.health.ClusterAnswers;
+import io.quiesce.openvstorage.health.Diagnosis;
+import io.quiesce.openvstorage.health.NodeAnswers;
+import io.quiesce.openvstorage.health.NodeExaminer;
+import io.quiesce.openvstorage.node.MountStatus;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.rabbitmq.QueueSample;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.volumes.VPoolProbe;
+import io.quiesce.openvstorage.volumes.VPoolProbeOutcome;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Examines the services and vPools of all nodes in parallel, and keeps the run's {@link HealthRecord}. */
+@Component
+final class ClusterExaminer {
+
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final ApprovedPlan plans;
+    private final OwnControllers controllers;
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    ClusterExaminer(
+            RecordPerRun<HealthRecord> healthRecords,
+            ApprovedPlan plans,
+            OwnControllers controllers,
+            FanOut fanOut,
+            Clock clock) {
+        this.healthRecords = healthRecords;
+        this.plans = plans;
+        this.controllers = controllers;
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
+    Optional<ClusterAnswers> lookAtNodes(Cluster cluster, Assignment assignment) {
+        String rootId = assignment.rootId();
+        if (healthRecords.of(rootId).since().isEmpty()) {
+            controllers.remember(cluster.name(), assignment.runner());
+        }
+        healthRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
+        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+        ClusterAnswers current = new ClusterAnswers(
+                cluster, fanOut.over(OpenVStorage.targets(cluster), target -> examiner.look(target, cluster.vpools())));
+        HealthRecord earlier = healthRecords.of(rootId);
+        Instant now = Instant.now(clock);
+        healthRecords.change(rootId, record -> record.withQueues(current.queues(), Instant.now(clock)));
+        if (earlier.queues().isEmpty()) {
+            return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
+        }
+        Duration apart = Duration.between(earlier.queuesAt().orElse(now), now);
+        return Optional.of(withFirstSample(current, earlier.queues().get(), apart));
+    }
+
+    /** The current sample of the queues becomes the second one. */
+    private static ClusterAnswers withFirstSample(ClusterAnswers current, QueueSample first, Duration apart) {
+        Map<Target, NodeAnswers> nodes = new TreeMap<>();
+        current.nodes().forEach((target, node) -> {
+            Optional<Reading<QueueSample>> queues = node.queues().map(reading -> reading.map(second -> first));
+            nodes.put(target, new NodeAnswers(node.basics(), queues, node.rabbit(), node.arakoon(), node.volumes()));
+        });
+        return new ClusterAnswers(current.cluster(), nodes, current.queues(), apart, Map.of());
+    }
+
+    /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
+    Diagnosis diagnose(ClusterAnswers answers, Lease lease, Assignment assignment) {
+        Set<String> oldProblems = SurveyedRestart.oldProblems(plans, lease);
+        Diagnosis services = Diagnosis.of(answers, oldProblems);
+        Diagnosis diagnosis =
+                services.healthy() ? Diagnosis.of(probeVPools(answers, assignment), oldProblems) : services;
+        healthRecords.change(assignment.rootId(), record -> record.withProblems(diagnosis.problems()));
+        return diagnosis;
+    }
+
+    private ClusterAnswers probeVPools(ClusterAnswers answers, Assignment assignment) {
+        Map<Target, List<VPool>> mounted = mountedVPools(answers);
+        if (mounted.isEmpty()) {
+            return answers;
+        }
+        List<String> places = new ArrayList<>();
+        mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
+        healthRecords.change(assignment.rootId(), record -> record.withMoreProbed(places));
+        VPoolProbe probe = new VPoolProbe(assignment.runner());
+        String mark = LeftoverNames.runMark(assignment.rootId());
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = fanOut.over(mounted.keySet(), target -> {
+            Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
+            for (VPool vpool : mounted.getOrDefault(target, List.of())) {
+                byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
+            }
+            return byVPool;
+        });
+        healthRecords.change(assignment.rootId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
+    }
+
+    private static Map<Target, List<VPool>> mountedVPools(ClusterAnswers answers) {
+        Map<Target, List<VPool>> mounted = new TreeMap<>();
+        answers.nodes().forEach((target, node) -> node.facts().ifPresent(facts -> {
+            for (VPool vpool : answers.cluster().vpools()) {
+                if (facts.serves(vpool.name()) && facts.vpools().get(vpool.name()) == MountStatus.MOUNTED) {
+                    mounted.computeIfAbsent(target, any -> new ArrayList<>()).add(vpool);
+                }
+            }
+        }));
+        return mounted;
+    }
+
+    /** Returns each {@code node/vpool} where files may remain. A probe that did not answer may have left some. */
+    private static List<String> placesWithFiles(Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes) {
+        List<String> places = new ArrayList<>();
+        probes.forEach((target, vpools) -> vpools.forEach((vpool, reading) -> {
+            Optional<VPoolProbeOutcome> outcome = reading.asOptional();
+            if (outcome.isEmpty() || !outcome.get().remainingFiles().isEmpty()) {
+                places.add(target.node() + "/" + vpool);
+            }
+        }));
+        return places;
+    }
+}

@@ -1,0 +1,107 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.health.ClusterAnswers;
+import io.quiesce.openvstorage.health.Diagnosis;
+import io.quiesce.openvstorage.health.RepairOrder;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Look at services and vPools",
+        version = 2,
+        text = "The step looks at every node of the cluster. When the services are well, it also tries "
+                + "each vPool with a small volume. Then it judges what it saw. If a problem may pass by "
+                + "itself, the run waits, but not beyond its drain limit.",
+        sets = {
+            @Described.Sets(name = "healthy", text = "true if nothing is wrong"),
+            @Described.Sets(name = "repairable", text = "true if something is to be started again now"),
+            @Described.Sets(name = "worthWaiting", text = "true if what is wrong may mend by itself"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(name = "services", text = "what is wrong, for the form of Resolve services")
+        },
+        destructive = true,
+        refusesOnly = true,
+        owes = "cleanUpRun",
+        doneWhen = "healthy")
+@Component
+public final class LookAtServices implements Step {
+
+    /** The minimum time between two samples of the queues, so that their growth becomes visible. */
+    private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(2);
+
+    private static final Duration SHORTEST = Duration.ofSeconds(2);
+    private static final Duration LONGEST = Duration.ofSeconds(30);
+
+    /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
+    private static final Duration LONGEST_AFTER_AN_HOUR = Duration.ofMinutes(5);
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final ClusterExaminer examiner;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final TroubleLogs logs;
+    private final Clock clock;
+
+    LookAtServices(
+            Leases leases,
+            Inventory inventory,
+            ClusterExaminer examiner,
+            RecordPerRun<HealthRecord> healthRecords,
+            TroubleLogs logs,
+            Clock clock) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.examiner = examiner;
+        this.healthRecords = healthRecords;
+        this.logs = logs;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Lease lease = leases.ofRun(assignment.rootId());
+        Optional<ClusterAnswers> answers = examiner.lookAtNodes(inventory.require(lease.cluster()), assignment);
+        if (answers.isEmpty()) {
+            return Outcome.again(BETWEEN_SAMPLES);
+        }
+        Diagnosis diagnosis = examiner.diagnose(answers.get(), lease, assignment);
+        return outcome(assignment, lease, answers.get(), diagnosis);
+    }
+
+    private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
+        HealthRecord record = healthRecords.of(assignment.rootId());
+        RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
+        Instant now = Instant.now(clock);
+        Duration waited = Duration.between(record.since().orElse(now), now);
+        boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
+        boolean repairable = !next.batch().isEmpty();
+        boolean worthWaiting = next.worthWaiting() && withinLimit;
+        boolean healthy = diagnosis.healthy();
+        boolean needsPerson = !healthy && !repairable && !worthWaiting;
+        String logLines = needsPerson ? logs.of(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
+        String pause = pause(waited).toString();
+        return Outcome.done(
+                Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
+                Map.of("services", ServicesView.of(diagnosis.problems(), now, logLines)));
+    }
+
+    /** A tenth of the time waited so far, within bounds. */
+    public static Duration pause(Duration waited) {
+        return Pauses.after(
+                waited, SHORTEST, waited.compareTo(Duration.ofHours(1)) < 0 ? LONGEST : LONGEST_AFTER_AN_HOUR);
+    }
+}

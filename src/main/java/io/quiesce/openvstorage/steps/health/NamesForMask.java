@@ -1,0 +1,98 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.openvstorage.node.NodeFacts;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.report.BugReportDecision;
+import io.quiesce.openvstorage.report.KnownNames;
+import io.quiesce.openvstorage.report.PersonToMask;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.vms.MachineListing;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Collects the names to mask in a report. They come from the nodes, from earlier runs and from the user accounts. */
+@Component
+final class NamesForMask {
+
+    /** More names would make the masking pattern slow. No team is this large. */
+    private static final int MOST_PEOPLE = 1_000;
+
+    private final NodeMachines machines;
+    private final ShutdownRecords shutdowns;
+    private final ObjectProvider<IdentityService> identity;
+    private final FanOut fanOut;
+
+    NamesForMask(
+            NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity, FanOut fanOut) {
+        this.machines = machines;
+        this.shutdowns = shutdowns;
+        this.identity = identity;
+        this.fanOut = fanOut;
+    }
+
+    /**
+     * Asks the reachable nodes for their virtual machines. For the other nodes, only earlier runs supply names.
+     *
+     * @param decisions supply the names of people who decided, because their accounts may have been deleted
+     */
+    KnownNames of(
+            Cluster cluster,
+            Map<Target, NodeFacts> facts,
+            Collection<BugReportDecision> decisions,
+            Assignment assignment) {
+        Map<String, String> hosts = new HashMap<>();
+        machines.lastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
+        return new KnownNames(hosts, machineNames(cluster, facts, assignment), people(decisions, assignment));
+    }
+
+    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, Assignment assignment) {
+        Set<String> names = new TreeSet<>(shutdowns.machineNames(cluster.name()));
+        List<Target> hypervisors = facts.entrySet().stream()
+                .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!hypervisors.isEmpty()) {
+            VirtualMachines libvirt = new VirtualMachines(assignment.runner());
+            Map<Target, Reading<MachineListing>> listings =
+                    fanOut.over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+            for (Reading<MachineListing> listing : listings.values()) {
+                if (listing instanceof Reading.Read<MachineListing> read) {
+                    read.value().machines().forEach(machine -> names.add(machine.name()));
+                }
+            }
+        }
+        return names;
+    }
+
+    private List<PersonToMask> people(Collection<BugReportDecision> decisions, Assignment assignment) {
+        List<PersonToMask> people = new ArrayList<>();
+        identity.getObject()
+                .createUserQuery()
+                .listPage(0, MOST_PEOPLE)
+                .forEach(user -> people.add(new PersonToMask(
+                        user.getId(),
+                        Objects.requireNonNullElse(user.getFirstName(), ""),
+                        Objects.requireNonNullElse(user.getLastName(), ""),
+                        Objects.requireNonNullElse(user.getEmail(), ""))));
+        people.add(PersonToMask.of(assignment.person()));
+        decisions.forEach(decision -> people.add(PersonToMask.of(decision.person())));
+        return people;
+    }
+}

@@ -1,0 +1,93 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.health.RepairOrder;
+import io.quiesce.openvstorage.node.Repair;
+import io.quiesce.openvstorage.node.RepairOutcome;
+import io.quiesce.openvstorage.node.ServiceStarter;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Repairs the nodes in parallel, and the services of one node in sequence. */
+@Described(
+        name = "Repair services",
+        version = 2,
+        text = "The step starts or restarts what the last look at services calls for. It begins with the "
+                + "lowest layer. It tries each service twice at most. The next look shows the result.",
+        destructive = true,
+        raisesStepFailed = false)
+@Component
+public final class RepairServices implements Step {
+
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final Transcript transcript;
+    private final FanOut fanOut;
+
+    RepairServices(RecordPerRun<HealthRecord> healthRecords, Transcript transcript, FanOut fanOut) {
+        this.healthRecords = healthRecords;
+        this.transcript = transcript;
+        this.fanOut = fanOut;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        HealthRecord record = healthRecords.of(assignment.rootId());
+        List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
+        if (batch.isEmpty()) {
+            return Outcome.done();
+        }
+        Map<Target, List<Repair>> byNode =
+                batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
+        ServiceStarter starter = new ServiceStarter(assignment.runner());
+        fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
+                .values()
+                .forEach(notes -> notes.forEach(note -> transcript.note(assignment.rootId(), note)));
+        healthRecords.change(assignment.rootId(), before -> before.withTried(batch));
+        return Outcome.done();
+    }
+
+    private static List<String> repairInTurn(List<Repair> repairs, ServiceStarter starter) {
+        return repairs.stream().map(repair -> repair(repair, starter)).toList();
+    }
+
+    /** Does the repair, and returns a note about its result. */
+    public static String repair(Repair repair, ServiceStarter starter) {
+        return sentence(repair, Reading.readable(() -> starter.repair(repair)));
+    }
+
+    private static String sentence(Repair repair, Reading<RepairOutcome> reading) {
+        String what = "%s: %s %s"
+                .formatted(repair.target().node(), repair.verb().name().toLowerCase(Locale.ROOT), repair.service());
+        if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
+            return what + " is not known to have worked: " + failed.why();
+        }
+        RepairOutcome outcome = reading.orElseThrow();
+        if (outcome instanceof RepairOutcome.ServiceRuns runs) {
+            return what + " worked: " + runs.said();
+        }
+        if (outcome instanceof RepairOutcome.ServiceRanAlready ran) {
+            return what + " was not needed: " + ran.said();
+        }
+        if (outcome instanceof RepairOutcome.ServiceWaits waits) {
+            return what + " was done, and it waits for its gate: " + waits.said();
+        }
+        if (outcome instanceof RepairOutcome.NotInstalled none) {
+            return what + " was not done, it is not installed: " + none.said();
+        }
+        RepairOutcome.StillDown down = (RepairOutcome.StillDown) outcome;
+        return (what + " did not help: " + down.said() + " " + down.start()).strip();
+    }
+}

@@ -1,0 +1,173 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.health.NodeExaminer;
+import io.quiesce.openvstorage.node.NodeFacts;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.volumes.Flush;
+import io.quiesce.openvstorage.volumes.VPoolAccess;
+import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeReport;
+import io.quiesce.openvstorage.volumes.VolumeState;
+import io.quiesce.openvstorage.volumes.Volumes;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Question;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/**
+ * A volumedriver that starts before its backend tries each volume once and then leaves it stopped. The step asks only
+ * one node per vPool, because that node forwards each request to the volume's owner.
+ */
+@Described(
+        name = "Restart volumes",
+        text = "The step starts the volumes that nobody runs, such as after a volumedriver that was up before its "
+                + "backend. It uses no force, so no data is lost. It acts only if a person has just chosen it. "
+                + "The next look shows the result.",
+        destructive = true,
+        refusesOnly = true)
+@Component
+final class RestartVolumes implements Step {
+
+    /** The choice at <i>Resolve services</i> that requests this step. */
+    static final String CHOICE = "restart-volumes";
+
+    private static final int NAMED = 5;
+
+    private final Decisions decisions;
+    private final Transcript transcript;
+    private final Leases leases;
+    private final Inventory inventory;
+    private final ApprovedPlan plans;
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    RestartVolumes(
+            Decisions decisions,
+            Transcript transcript,
+            Leases leases,
+            Inventory inventory,
+            ApprovedPlan plans,
+            FanOut fanOut,
+            Clock clock) {
+        this.decisions = decisions;
+        this.transcript = transcript;
+        this.leases = leases;
+        this.inventory = inventory;
+        this.plans = plans;
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        mustBeChosen(assignment);
+        restart(leases.ofRun(rootId), assignment).forEach(note -> transcript.note(rootId, note));
+        return Outcome.done();
+    }
+
+    /** Tries one node after the other until each vPool is done. Returns notes about the results. */
+    private List<String> restart(Lease lease, Assignment assignment) {
+        Cluster cluster = inventory.require(lease.cluster());
+        Volumes volumes = new Volumes(assignment.runner());
+        Set<String> toDo = new TreeSet<>();
+        cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
+        List<String> notes = new ArrayList<>();
+        poolsByNode(cluster, assignment).forEach((target, served) -> {
+            List<VPoolAccess> pools =
+                    served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
+            if (pools.isEmpty()) {
+                return;
+            }
+            Reading<VolumeReport> reading = Reading.readable(() ->
+                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(plans, lease), pools)));
+            if (reading instanceof Reading.Read<VolumeReport> read) {
+                toDo.removeAll(read.value().listed());
+                notes.addAll(resultNotes(read.value()));
+            } else if (reading instanceof Reading.NotRead<VolumeReport> failed) {
+                notes.add(target.node() + ": whether volumes were restarted is not known: " + failed.why());
+            }
+        });
+        toDo.forEach(vpool -> notes.add(vpool + ": no node could restart its volumes"));
+        return notes;
+    }
+
+    private void mustBeChosen(Assignment assignment) {
+        boolean chosen = decisions
+                .latest(
+                        assignment.rootId(),
+                        decision ->
+                                decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
+                .filter(decision -> decision.is(CHOICE))
+                .isPresent();
+        if (!chosen) {
+            throw new StepRefused(Failure.of(assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                    .skippedBy("The volumes stay as they are."));
+        }
+    }
+
+    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
+        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+        Map<Target, NodeFacts> nodes = new TreeMap<>();
+        fanOut.over(OpenVStorage.targets(cluster), examiner::facts)
+                .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
+        return Flush.accessesByNode(nodes, cluster.vpools());
+    }
+
+    /** Returns the ids of the volumes in these vPools that already did not run before the shutdown. */
+    static Set<String> idsStoppedBefore(Set<String> oldProblems, List<VPoolAccess> pools) {
+        Set<String> ids = new HashSet<>();
+        for (VPoolAccess pool : pools) {
+            String prefix = pool.vpool() + "/";
+            oldProblems.stream()
+                    .filter(key -> key.startsWith(prefix))
+                    .forEach(key -> ids.add(key.substring(prefix.length())));
+        }
+        return ids;
+    }
+
+    /** Describes the results of the restart, in one sentence per vPool and result. */
+    static List<String> resultNotes(VolumeReport report) {
+        Map<String, List<String>> ids = new TreeMap<>();
+        for (Volume volume : report.volumes()) {
+            String what = volume.state() == VolumeState.PRESENT
+                    ? "restarted"
+                    : "not restarted (%s)"
+                            .formatted(volume.why().orElse(volume.state().word()));
+            ids.computeIfAbsent(volume.vpool() + ": volumes " + what + ": ", key -> new ArrayList<>())
+                    .add(volume.id());
+        }
+        List<String> notes = new ArrayList<>();
+        ids.forEach((what, volumes) -> notes.add(what + Naming.firstFew(volumes, NAMED)));
+        report.listed().stream()
+                .filter(vpool -> report.volumes().stream()
+                        .noneMatch(volume -> volume.vpool().equals(vpool)))
+                .sorted()
+                .forEach(vpool -> notes.add(vpool + ": no volume was stopped"));
+        return notes;
+    }
+}

@@ -1,0 +1,103 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.node.NodeFacts;
+import io.quiesce.openvstorage.report.BugReport;
+import io.quiesce.openvstorage.report.Inquiry.NodeDossier;
+import io.quiesce.openvstorage.report.Mask;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.transcript.BugReportText;
+import io.quiesce.transcript.BugReports;
+import io.quiesce.transcript.Transcript;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Collects versions and logs from all nodes in parallel. The report is written even if nodes do not answer, and lists
+ * the missing answers.
+ *
+ * <p>The step stores the masked version too, instead of masking at download time. Masking needs the current names,
+ * addresses and machine ids of the nodes, and the inventory may change later.
+ */
+@Described(
+        name = "Write bug report",
+        version = 2,
+        text = "The step writes a report for an issue tracker. The report says what is wrong, what was "
+                + "done about it and who decided what. It contains versions and logs of the nodes. The page "
+                + "of the run offers the report.",
+        raisesStepFailed = false)
+@Component
+final class WriteBugReport implements Step {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final RecordPerRun<HealthRecord> healthRecords;
+    private final BugReportAuthor author;
+    private final NamesForMask names;
+    private final Transcript transcript;
+    private final BugReports reports;
+
+    WriteBugReport(
+            Leases leases,
+            Inventory inventory,
+            RecordPerRun<HealthRecord> healthRecords,
+            BugReportAuthor author,
+            NamesForMask names,
+            Transcript transcript,
+            BugReports reports) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.healthRecords = healthRecords;
+        this.author = author;
+        this.names = names;
+        this.transcript = transcript;
+        this.reports = reports;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        String clusterName = leases.ofRun(rootId).cluster();
+        Optional<Cluster> found = inventory.cluster(clusterName);
+        if (found.isEmpty()) {
+            transcript.note(
+                    rootId, "No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
+            return Outcome.done();
+        }
+        Cluster cluster = found.get();
+        HealthRecord record = healthRecords.of(rootId);
+        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), assignment.runner());
+        BugReport report = author.report(rootId, cluster, record, answers);
+        Map<Target, NodeFacts> facts = facts(answers);
+        Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), assignment));
+        reports.keep(
+                rootId, assignment.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+        return Outcome.done();
+    }
+
+    private static String note(long number, BugReport report) {
+        String logs = report.logs().size() == 1 ? "one log" : report.logs().size() + " logs";
+        return "Bug report %d was written: %s. It is on the page of the run, with %s."
+                .formatted(number, report.title(), logs);
+    }
+
+    private static Map<Target, NodeFacts> facts(Map<Target, NodeDossier> answers) {
+        Map<Target, NodeFacts> facts = new TreeMap<>();
+        answers.forEach((target, answer) -> answer.facts().asOptional().ifPresent(found -> facts.put(target, found)));
+        return facts;
+    }
+
+    private static BugReportText text(BugReport report) {
+        return new BugReportText(report.title(), report.markdown(), report.logs());
+    }
+}

@@ -1,0 +1,39 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Clock;
+import java.time.Instant;
+import org.springframework.stereotype.Component;
+
+/** After "retry" every broker may be started again. Refuses "force_boot" if a forced boot cannot help. */
+@Component
+final class DecideRabbitMqRule implements DecisionRule {
+
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final Clock clock;
+
+    DecideRabbitMqRule(RecordPerRun<RabbitRecord> rabbitRecords, Clock clock) {
+        this.rabbitRecords = rabbitRecords;
+        this.clock = clock;
+    }
+
+    @Override
+    public String task() {
+        return "Task_DecideRabbitMq";
+    }
+
+    @Override
+    public void answered(String rootId, String choice, String person) {
+        if (choice.equals("retry")) {
+            rabbitRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
+        }
+        if (choice.equals("force_boot") && rabbitRecords.of(rootId).force().isEmpty()) {
+            throw new DecisionRefused(
+                    "No boot can be forced: either a broker runs, which the others are to join, or it is"
+                            + " not known of any master that its broker does not run.");
+        }
+    }
+}

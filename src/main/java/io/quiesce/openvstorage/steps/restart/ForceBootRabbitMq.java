@@ -1,0 +1,108 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.node.RepairOutcome;
+import io.quiesce.openvstorage.rabbitmq.BrokerStart;
+import io.quiesce.openvstorage.rabbitmq.ForcedBoot;
+import io.quiesce.openvstorage.rabbitmq.ForcedBoot.BootOutcome;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.drain.ConfirmedForce;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Force boot of RabbitMQ",
+        version = 2,
+        text = "The step makes one broker boot without waiting for the others. One person chose "
+                + "force_boot, and another person confirmed it. The step forces only the broker that both "
+                + "of them saw. If a broker runs by now, or another one would be forced, the step forces "
+                + "none. The other brokers follow after the next look.",
+        destructive = true,
+        plan = true,
+        force = "force_boot")
+@Component
+final class ForceBootRabbitMq implements Step {
+
+    private final ApprovedPlan plans;
+    private final Decisions decisions;
+    private final Brokers brokers;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    ForceBootRabbitMq(
+            ApprovedPlan plans,
+            Decisions decisions,
+            Brokers brokers,
+            RecordPerRun<RabbitRecord> rabbitRecords,
+            Transcript transcript,
+            Clock clock) {
+        this.plans = plans;
+        this.decisions = decisions;
+        this.brokers = brokers;
+        this.rabbitRecords = rabbitRecords;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force_boot");
+        String rootId = assignment.rootId();
+        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
+
+        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.look(plan, rootId, assignment.runner()));
+        if (target.isEmpty() || !confirmed.contains(target.get().node())) {
+            String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
+            transcript.note(rootId, confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
+            return Outcome.done();
+        }
+        Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
+        return reading instanceof Reading.NotRead<BootOutcome> failed
+                ? Outcome.disturbed(failure(target.get(), failed.why()))
+                : recordOutcome(assignment, target.get(), reading.orElseThrow());
+    }
+
+    private Outcome recordOutcome(Assignment assignment, Target target, BootOutcome outcome) {
+        if (outcome instanceof BootOutcome.BootRefused refused) {
+            return Outcome.failed(failure(target, refused.why()));
+        }
+        String text = outcome instanceof BootOutcome.BootForced forced
+                ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
+                : "no boot of RabbitMQ was forced, since it runs";
+        transcript.note(assignment.rootId(), target.node() + ": " + text);
+        rabbitRecords.change(assignment.rootId(), record -> record.afresh(Instant.now(clock)));
+        return Outcome.done();
+    }
+
+    private static String startSentence(Reading<RepairOutcome> reading) {
+        if (reading instanceof Reading.NotRead<RepairOutcome> failed) {
+            return "whether its start worked is not known: " + failed.why();
+        }
+        return reading.orElseThrow() instanceof RepairOutcome.StillDown down
+                ? ("its start did not help: " + down.said() + " " + down.start()).strip()
+                : "it was started";
+    }
+
+    private Failure failure(Target target, String why) {
+        return Failures.onNodes(
+                name(), Map.of(target, why), "RabbitMQ stays as it is; the run goes on, and its check will say so.");
+    }
+}

@@ -1,0 +1,77 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.drain.ConfirmedForce;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.transcript.Decisions;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Cutting the power allows a silent node to be switched on again. The decision covers only the nodes that were silent
+ * when it was made.
+ *
+ * <p>The controller must be proved to be the node's own. A wrong controller would cut off a machine in service.
+ */
+@Described(
+        name = "Cut off nodes",
+        version = 3,
+        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless one "
+                + "person chose force-off and another confirmed it. "
+                + "A node that answers by now, or answered then, is left alone. If nothing proves that "
+                + "a controller is the node's own, a person has to cut the power by hand.",
+        parts = RestartSelection.class,
+        destructive = true,
+        plan = true,
+        force = "force-off")
+@Component
+final class ForceOffNodes implements Step {
+
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
+
+    private final ApprovedPlan plans;
+    private final Decisions decisions;
+    private final PowerCut powerCut;
+    private final RestartTimeouts timeouts;
+    private final Clock clock;
+
+    ForceOffNodes(ApprovedPlan plans, Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts, Clock clock) {
+        this.plans = plans;
+        this.decisions = decisions;
+        this.powerCut = powerCut;
+        this.timeouts = timeouts;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force-off");
+
+        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        List<Target> chosen = RestartSelection.of(plan, assignment).stream()
+                .filter(target -> confirmed.contains(target.node()))
+                .toList();
+        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, assignment.runner());
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
+            return Outcome.again(PAUSE);
+        }
+        Map<Target, String> reasons = new TreeMap<>(powered.byHand());
+        reasons.putAll(powered.notYet());
+        return reasons.isEmpty() ? Outcome.done() : Outcome.failed(Failures.onNodes(name(), reasons, SKIPPING));
+    }
+}

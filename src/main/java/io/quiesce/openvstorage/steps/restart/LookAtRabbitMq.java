@@ -1,0 +1,101 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.node.Repair;
+import io.quiesce.openvstorage.rabbitmq.Broker;
+import io.quiesce.openvstorage.rabbitmq.BrokerStart;
+import io.quiesce.openvstorage.rabbitmq.BrokerStart.BrokerAction;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.health.LookAtServices;
+import io.quiesce.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.ListedObject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Look at RabbitMQ",
+        text = "Asks every master of the approved plan how its broker is, and decides which to start now "
+                + "and which to wait for.",
+        sets = {
+            @Described.Sets(name = "rabbitRuns", text = "true if the broker of every master runs"),
+            @Described.Sets(name = "rabbitStartable", text = "true if some are to be started now"),
+            @Described.Sets(name = "worthWaiting", text = "true if something may come up by itself"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(
+                    name = "rabbit",
+                    text = "the brokers and what may be forced, for the form of Decide about RabbitMQ")
+        },
+        doneWhen = "rabbitRuns")
+@Component
+final class LookAtRabbitMq implements Step {
+
+    private final ApprovedPlan plans;
+    private final Brokers brokers;
+    private final RecordPerRun<RabbitRecord> rabbitRecords;
+    private final RabbitSettings settings;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    LookAtRabbitMq(
+            ApprovedPlan plans,
+            Brokers brokers,
+            RecordPerRun<RabbitRecord> rabbitRecords,
+            RabbitSettings settings,
+            Transcript transcript,
+            Clock clock) {
+        this.plans = plans;
+        this.brokers = brokers;
+        this.rabbitRecords = rabbitRecords;
+        this.settings = settings;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
+        rabbitRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
+        List<Broker> states = brokers.look(plan, rootId, assignment.runner());
+        Instant now = Instant.now(clock);
+        RabbitRecord record = rabbitRecords.of(rootId);
+        Duration quiet = record.quietTime(now);
+        BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
+        // read the configuration only before starting a broker or asking a person: it is slow while masters boot
+        if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
+                && brokers.areElsewhere(states, assignment.runner())) {
+            transcript.note(rootId, "RabbitMQ runs on other machines, so none is started on the masters");
+            next = new BrokerAction.AllRun();
+        }
+        List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
+        String forced =
+                BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
+        rabbitRecords.change(rootId, before -> before.afterLook(due, forced));
+        RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
+        transcript.recordList(
+                assignment.workId(),
+                "rabbit",
+                view.what().stream()
+                        .map(row -> ListedObject.of(row.node(), row))
+                        .toList());
+        return Outcome.done(
+                Map.of(
+                        "rabbitRuns", next instanceof BrokerAction.AllRun,
+                        "rabbitStartable", next instanceof BrokerAction.Begin,
+                        "worthWaiting", next instanceof BrokerAction.AwaitBrokers,
+                        "nextLook", LookAtServices.pause(quiet).toString()),
+                Map.of("rabbit", view));
+    }
+}

@@ -1,0 +1,123 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.health.NodeBasics;
+import io.quiesce.openvstorage.health.NodeExaminer;
+import io.quiesce.openvstorage.restart.FirstStage;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.plan.Moments;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.power.AwaitedNodeRow;
+import io.quiesce.steps.power.NodesView;
+import io.quiesce.steps.power.PowerWait;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Look for nodes",
+        version = 2,
+        text = "The step checks which of the chosen nodes are ready, so that the next node may follow. "
+                + "Each node must answer. A master must also run its Arakoon process. A backend node must "
+                + "also have its disks mounted.",
+        parts = RestartSelection.class,
+        inputs =
+                @Described.Input(
+                        name = "waitingSince",
+                        label = "Waiting since",
+                        text = "Since when the nodes are waited for, as Switch on nodes writes it.",
+                        kind = InputKind.TEXT,
+                        required = true,
+                        variable = true),
+        sets = {
+            @Described.Sets(name = "nodesUp", text = "true if no node is waited for any more"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(name = "nodes", text = "the nodes that are waited for, for the form of Switch on by hand")
+        },
+        doneWhen = "nodesUp",
+        needs = "switchOnNodes")
+@Component
+final class LookForNodes implements Step {
+
+    private final ApprovedPlan plans;
+    private final FanOut fanOut;
+    private final Clock clock;
+    private final PowerWait power;
+    private final Transcript transcript;
+
+    LookForNodes(ApprovedPlan plans, FanOut fanOut, Clock clock, PowerWait power, Transcript transcript) {
+        this.plans = plans;
+        this.fanOut = fanOut;
+        this.clock = clock;
+        this.power = power;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String group = assignment.input("group");
+        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        List<Target> targets = RestartSelection.of(plan, assignment);
+        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
+        Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
+        String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
+        NodesView view = new NodesView(
+                headline, Durations.text(waited), Moments.text(Instant.now(clock)), List.copyOf(missing.values()));
+        transcript.recordList(assignment.workId(), NodesView.NAME, view.silent());
+        return Outcome.done(
+                Map.of(
+                        "nodesUp",
+                        missing.isEmpty(),
+                        "nextLook",
+                        PowerWait.pauseUntilUp(waited).toString()),
+                Map.of("nodes", view));
+    }
+
+    private Map<Target, AwaitedNodeRow> missingNodes(
+            List<Target> targets, String group, Set<String> oldProblems, Assignment assignment) {
+        Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
+        power.notUpYet(assignment, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
+        List<Target> up =
+                targets.stream().filter(target -> !missing.containsKey(target)).toList();
+        if (!up.isEmpty() && !group.equals("extras")) {
+            NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+            fanOut.over(up, target -> obstacle(group, target, examiner, oldProblems))
+                    .forEach((target, obstacle) ->
+                            obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
+        }
+        return missing;
+    }
+
+    private static AwaitedNodeRow row(Target target, String state, boolean answers) {
+        return new AwaitedNodeRow("node " + target.node(), target.node(), state, answers);
+    }
+
+    private static Optional<String> obstacle(
+            String group, Target target, NodeExaminer examiner, Set<String> oldProblems) {
+        Reading<NodeBasics> reading = Reading.readable(() -> examiner.basics(target, List.of()));
+        if (reading instanceof NotRead<NodeBasics> failed) {
+            return Optional.of("it could not be looked at: " + failed.why());
+        }
+        NodeBasics basics = reading.orElseThrow();
+        return group.equals("masters")
+                ? FirstStage.obstacleOfMaster(basics)
+                : FirstStage.obstacleOfBackend(target.node(), basics, oldProblems);
+    }
+}

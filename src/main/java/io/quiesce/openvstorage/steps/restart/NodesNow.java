@@ -1,0 +1,47 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.openvstorage.node.NodeFacts;
+import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.vms.MachineListing;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The current state of nodes and their virtual machines, read in parallel without changing anything.
+ *
+ * @param facts one reading for each node
+ * @param machines one reading for each node that answered, except backend nodes, which run no virtual machines
+ */
+record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<MachineListing>> machines) {
+
+    private record FactsAndGuests(Reading<NodeFacts> facts, Optional<Reading<MachineListing>> machines) {}
+
+    static NodesNow look(Collection<Target> targets, CommandRunner runner, FanOut fanOut, Clock clock) {
+        Map<Target, Reading<NodeFacts>> facts = new TreeMap<>();
+        Map<Target, Reading<MachineListing>> machines = new TreeMap<>();
+        if (!targets.isEmpty()) {
+            fanOut.over(targets, target -> visit(target, runner, clock)).forEach((target, visit) -> {
+                facts.put(target, visit.facts());
+                visit.machines().ifPresent(reading -> machines.put(target, reading));
+            });
+        }
+        return new NodesNow(facts, machines);
+    }
+
+    private static FactsAndGuests visit(Target target, CommandRunner runner, Clock clock) {
+        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
+        Optional<Reading<MachineListing>> machines = facts.asOptional()
+                .filter(node -> !node.role().equals(Optional.of(OpenVStorage.BACKEND)))
+                .map(node -> Reading.readable(() -> new VirtualMachines(runner).list(target)));
+        return new FactsAndGuests(facts, machines);
+    }
+}

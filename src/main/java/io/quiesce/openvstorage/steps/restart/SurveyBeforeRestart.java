@@ -1,0 +1,98 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.restart.PastShutdown;
+import io.quiesce.openvstorage.restart.PresenceBeforeRestart;
+import io.quiesce.openvstorage.restart.RestartFindings;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.LastShutdown;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Survey before a restart",
+        text = "Sees which nodes are on and off without changing anything, and makes the plan from the "
+                + "record of the last shutdown.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "masterCount", text = "how many masters the plan has"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeRestart implements PlanSurvey {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final LastShutdown lastShutdown;
+    private final StillThere stillThere;
+    private final OwnControllers controllers;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+
+    SurveyBeforeRestart(
+            Leases leases,
+            Inventory inventory,
+            LastShutdown lastShutdown,
+            StillThere stillThere,
+            OwnControllers controllers,
+            ApprovedPlan plans,
+            HostCheck hosts) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.lastShutdown = lastShutdown;
+        this.stillThere = stillThere;
+        this.controllers = controllers;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedRestart> plan() {
+        return SurveyedRestart.class;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Lease lease = leases.ofRun(assignment.rootId());
+        Cluster cluster = inventory.require(lease.cluster());
+        Map<String, PresenceBeforeRestart> states = new TreeMap<>();
+        List<String> answering = new ArrayList<>();
+        stillThere.ask(OpenVStorage.targets(cluster), assignment.runner()).forEach((target, seen) -> {
+            states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
+            if (seen.answers()) {
+                answering.add(target.node());
+            }
+        });
+        Optional<PastShutdown> before = lastShutdown.of(cluster.name());
+        RestartPlan plan = RestartPlan.of(cluster, before);
+        Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
+        List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
+        findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
+        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, assignment, answering, List.of()));
+        ShownPlan shown = plans.keep(
+                assignment.rootId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
+                Map.of("planView", shown.view()));
+    }
+}

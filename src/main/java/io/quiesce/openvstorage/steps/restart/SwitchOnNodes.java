@@ -1,0 +1,77 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.power.SwitchOnRequest;
+import io.quiesce.steps.power.SwitchOnRequest.SwitchOnProgress;
+import io.quiesce.steps.support.Excerpt;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Switch on nodes",
+        version = 2,
+        text = "The step switches on those of the chosen nodes that do not answer and have no power. It "
+                + "asks their power controls to do so. It leaves alone a node that is on. If a node has no "
+                + "such control, or the control refuses, the run asks a person at once.",
+        parts = RestartSelection.class,
+        sets = {
+            @Described.Sets(
+                    name = "answerLimit",
+                    text =
+                            "how long the nodes may take to answer, as a duration; none if a person has to switch one on"),
+            @Described.Sets(name = "waitingSince", text = "now"),
+            @Described.Sets(name = "controlsSaid", text = "what the power controls said")
+        },
+        destructive = true,
+        plan = true,
+        inOrder = "group")
+@Component
+final class SwitchOnNodes implements Step {
+
+    private static final int LONGEST = 3500;
+
+    private final ApprovedPlan plans;
+    private final SwitchOnRequest request;
+    private final RestartTimeouts timeouts;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    SwitchOnNodes(
+            ApprovedPlan plans, SwitchOnRequest request, RestartTimeouts timeouts, Transcript transcript, Clock clock) {
+        this.plans = plans;
+        this.request = request;
+        this.timeouts = timeouts;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        Map<Target, SwitchOnProgress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
+        StringBuilder notes = new StringBuilder();
+        answers.forEach((target, answer) -> {
+            if (!answer.remark().isEmpty()) {
+                String text = target.node() + ": " + answer.remark();
+                transcript.note(assignment.rootId(), text);
+                notes.append(text).append(".\n");
+            }
+        });
+        boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
+        Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
+        String now = Instant.now(clock).toString();
+        String remarks = Excerpt.of(notes.toString().strip(), LONGEST);
+        return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
+    }
+}

@@ -1,0 +1,86 @@
+package io.quiesce.openvstorage.steps.restart;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.restart.FirstStage;
+import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.power.PowerWait;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * Backend nodes come up in two stages, and this is the second. Their disk services start only once the masters are up.
+ */
+@Described(
+        name = "Wait for backend services",
+        text = "Waits until the services of the backend nodes run, five minutes at the most. What does "
+                + "not run by then is noted and left to the look at services.",
+        refusesOnly = true)
+@Component
+final class WaitForBackend implements Step {
+
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    private final ApprovedPlan plans;
+    private final Transcript transcript;
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    WaitForBackend(ApprovedPlan plans, Transcript transcript, FanOut fanOut, Clock clock) {
+        this.plans = plans;
+        this.transcript = transcript;
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        if (plan.backends().isEmpty()) {
+            return Outcome.done();
+        }
+        Map<String, String> obstacles = obstaclesByNode(plan, assignment);
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
+            return Outcome.again(PowerWait.pauseUntilUp(waited));
+        }
+        obstacles.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
+        return Outcome.done();
+    }
+
+    private Map<String, String> obstaclesByNode(RestartPlan plan, Assignment assignment) {
+        NodeLook look = new NodeLook(assignment.runner(), clock);
+        Set<String> oldProblems = Set.copyOf(plan.known());
+        Map<String, String> obstacles = new TreeMap<>();
+        List<Target> backends = Target.listOf(plan.cluster(), plan.backends());
+        fanOut.over(backends, target -> Reading.readable(() -> look.look(target)))
+                .forEach((target, reading) -> {
+                    if (reading instanceof Reading.NotRead<?> failed) {
+                        obstacles.put(target.node(), "not looked at: " + failed.why());
+                        return;
+                    }
+                    List<String> down = FirstStage.stoppedAlbaServices(reading.orElseThrow()).stream()
+                            .filter(service -> !oldProblems.contains(target.node() + "/" + service))
+                            .toList();
+                    if (!down.isEmpty()) {
+                        obstacles.put(target.node(), "not running yet: " + String.join(", ", down));
+                    }
+                });
+        return obstacles;
+    }
+}

@@ -1,0 +1,75 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** States the consequences of leaving nodes or vPools out of a shutdown. Pure. */
+final class LeftOutOfPlan {
+
+    private static final String APPROVER = " An approver who did not start the run has to agree to this.";
+
+    private LeftOutOfPlan() {}
+
+    /**
+     * Replaces the findings about left-out nodes and vPools with the cost of leaving them out. Their problems must not
+     * block the shutdown of the other nodes.
+     *
+     * @param whole the plan with nothing left out
+     * @param vpools the names of the cluster's vPools
+     */
+    static List<Finding> findings(ShutdownPlan whole, List<Finding> found, Set<String> vpools, Set<String> leftOut) {
+        List<Finding> findings = new ArrayList<>(found);
+        findings.removeIf(finding -> leftOut.contains(finding.subject()));
+        for (String name : new TreeSet<>(leftOut)) {
+            if (vpools.contains(name)) {
+                findings.add(costOfVPool(whole, name));
+            } else {
+                costOfNode(whole, name).ifPresent(findings::add);
+            }
+        }
+        return findings.stream().sorted().toList();
+    }
+
+    private static Finding costOfVPool(ShutdownPlan whole, String vpool) {
+        long volumes = whole.pools().stream()
+                .filter(pool -> pool.vpool().equals(vpool))
+                .flatMap(pool -> pool.volumes().stream())
+                .distinct()
+                .count();
+        String text =
+                ("This vPool is left out: its %s %s not flushed, and the nodes go off all the same. What was written there last"
+                                + " is only on these nodes. If one of them does not come back, that data is lost.")
+                        .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are"));
+        return Finding.needsConsent(vpool, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED);
+    }
+
+    private static Optional<Finding> costOfNode(ShutdownPlan whole, String node) {
+        long machines = whole.machines().stream()
+                .filter(machine -> machine.node().equals(node))
+                .count();
+        long volumes = whole.pools().stream()
+                .filter(pool -> pool.node().equals(node))
+                .mapToLong(pool -> pool.volumes().size())
+                .sum();
+        if (machines + volumes == 0) {
+            return Optional.empty();
+        }
+        String text = "%s there %s not stopped, and %s %s not flushed. They lose their storage when the masters go off."
+                .formatted(
+                        Naming.counted(machines, "virtual machine"),
+                        Naming.verb(machines, "is", "are"),
+                        Naming.counted(volumes, "volume"),
+                        Naming.verb(volumes, "is", "are"));
+        return Optional.of(
+                volumes == 0
+                        ? Finding.needsConsent(node, text).ofKind("left out")
+                        : Finding.needsConsent(node, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED));
+    }
+}

@@ -1,0 +1,111 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.shutdown.PowerOffGate.Owed;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.power.GoOffRequest;
+import io.quiesce.steps.power.PowerWait;
+import io.quiesce.steps.support.DrainSettings;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** {@link PowerOffDebts} holds the conditions for a power-off. */
+@Described(
+        name = "Power off nodes",
+        version = 2,
+        text = "The step tells each of the chosen nodes to shut down. Before that it looks whether the run "
+                + "did what the approved plan promised. All volumes are flushed, and no snapshot of this "
+                + "run is left. No virtual machine runs. The nodes that go before are down. If one server "
+                + "goes off alone, the cluster keeps its quorum.",
+        parts = PowerOffSelection.class,
+        destructive = true,
+        plan = true,
+        inOrder = "group",
+        needs = {
+            "sampleVirtualMachines",
+            "sampleFlush or force:proceed",
+            "keepShutdownRecord or surveyServer",
+            "countMasters or surveyEnvironment"
+        },
+        owes = "waitUntilDown")
+@Component
+final class PowerOffNodes implements Step {
+
+    private final ApprovedPlan plans;
+    private final ShutdownRecords records;
+    private final PowerOffGate gate;
+    private final OwnControllers controllers;
+    private final GoOffRequest request;
+    private final DrainSettings settings;
+    private final Clock clock;
+
+    PowerOffNodes(
+            ApprovedPlan plans,
+            ShutdownRecords records,
+            PowerOffGate gate,
+            OwnControllers controllers,
+            GoOffRequest request,
+            DrainSettings settings,
+            Clock clock) {
+        this.plans = plans;
+        this.records = records;
+        this.gate = gate;
+        this.controllers = controllers;
+        this.request = request;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        ShutdownPlan plan =
+                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        Map<Target, String> machineIds = new TreeMap<>();
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(assignment.rootId()), assignment)) {
+            machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
+        }
+        if (machineIds.isEmpty()) {
+            return Outcome.done();
+        }
+        Set<String> going =
+                machineIds.keySet().stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
+        Optional<Owed> owed = gate.owed(assignment, plan, going);
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
+            return Outcome.again(PowerWait.pauseUntilOff(waited));
+        }
+        if (owed.isPresent()) {
+            // if a person skips this failure, the run goes on without these nodes
+            Failure failure = owed.get().failure();
+            going.addAll(failure.objects());
+            return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
+        }
+        return powerOff(assignment, machineIds);
+    }
+
+    private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
+        controllers.beforeChange(assignment.rootId(), machineIds.keySet(), assignment.runner());
+        Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
+
+        return refused.map(Outcome::disturbed).orElseGet(Outcome::done);
+    }
+}

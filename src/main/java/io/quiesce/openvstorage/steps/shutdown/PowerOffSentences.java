@@ -1,0 +1,74 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.vms.VirtualMachine;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Sighting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Words the debts that {@link PowerOffDebts} finds. */
+final class PowerOffSentences {
+
+    static final String THESE_STAY_ON = "These nodes stay on; the run goes on with the rest.";
+    static final String ALL_STAY_ON = "The nodes stay on.";
+
+    private static final int MOST_NAMED = 5;
+
+    private PowerOffSentences() {}
+
+    static Failure noFlush(List<String> promised) {
+        return debt("The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
+                .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MOST_NAMED)));
+    }
+
+    static Failure notFlushed(long volumes) {
+        return debt("%s of this run %s not flushed. No node goes off before."
+                .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
+    }
+
+    static Failure snapshotsLeft(List<String> volumes) {
+        return debt("Snapshots of this run are still there: %s. No node goes off before they are gone."
+                .formatted(String.join(", ", volumes)));
+    }
+
+    static Failure snapshotsArriving(List<String> volumes) {
+        return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
+                .formatted(Naming.firstFew(volumes, MOST_NAMED)));
+    }
+
+    static Failure quorumLost(ShutdownPlan plan, String why) {
+        Target server = new Target(plan.cluster(), plan.server());
+        return Failures.onNodes(Step.nameOf(PowerOffNodes.class), Map.of(server, why), "The server stays on.");
+    }
+
+    static String machinesUnknown(String why) {
+        return "whether virtual machines run there is not known: " + why;
+    }
+
+    static String machinesRun(List<VirtualMachine> machines) {
+        return "%s: not at rest. What was written since the flush is not in the backend: stop it and retry, or abandon and shut down anew to have that flushed too"
+                .formatted(machines.stream().map(VirtualMachine::name).collect(Collectors.joining(", ")));
+    }
+
+    static String notDown(Sighting sighting) {
+        return "it is not down, and the plan has it go before"
+                + sighting.bothSides().map(text -> ": " + text).orElse("");
+    }
+
+    static Optional<Failure> onNodes(Map<Target, String> owed) {
+        return owed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Failures.onNodes(Step.nameOf(PowerOffNodes.class), owed, THESE_STAY_ON));
+    }
+
+    private static Failure debt(String text) {
+        return Failure.of(Step.nameOf(PowerOffNodes.class), text).skippedBy(ALL_STAY_ON);
+    }
+}

@@ -1,0 +1,93 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import static io.quiesce.plan.StepKind.change;
+
+import io.quiesce.lease.Lease;
+import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.vms.MachineToStop;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.approval.NumberedRows;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlanView.Guest;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Words the plan of a shutdown for its approver. */
+final class ShutdownWording {
+
+    private ShutdownWording() {}
+
+    static PlanView view(Lease lease, SurveyedShutdown surveyed) {
+        ShutdownPlan plan = surveyed.plan();
+        String title = plan.ofOneServer()
+                ? "stop %s of %s".formatted(plan.server(), plan.cluster())
+                : "shut down " + plan.cluster();
+        return PlanView.of(lease, title, steps(plan), surveyed.findings())
+                .withOthers(fateOfOtherNodes(lease, plan))
+                .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
+    }
+
+    /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */
+    private static String fateOfOtherNodes(Lease lease, ShutdownPlan plan) {
+        if (plan.ofOneServer()) {
+            return "All other nodes stay on";
+        }
+        return lease.setting("powerOffBackend").equals("true")
+                ? "The backend nodes are powered off too, last"
+                : "The backend nodes stay on";
+    }
+
+    private static List<PlanRow> steps(ShutdownPlan plan) {
+        Map<String, String> roles = roles(plan);
+        NumberedRows table = new NumberedRows();
+        Map<String, Integer> machines = new TreeMap<>();
+        plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
+        machines.forEach((node, count) ->
+                table.add(node, roles.get(node), change, "stop " + Naming.counted(count, "virtual machine")));
+        table.nextNumber();
+        plan.pools().stream()
+                .filter(pool -> !pool.volumes().isEmpty())
+                .collect(Collectors.groupingBy(PoolToFlush::node, TreeMap::new, Collectors.toList()))
+                .forEach((node, pools) -> table.add(node, roles.get(node), change, flushText(pools)));
+        addPowerOff(table, plan.extras(), roles);
+        for (NodeToPowerOff master : plan.masters()) {
+            table.nextNumber();
+            table.add(master.node(), roles.get(master.node()), change, "power off after the nodes above are off");
+        }
+        addPowerOff(table, plan.backends(), roles);
+        return table.rows();
+    }
+
+    private static void addPowerOff(NumberedRows table, List<NodeToPowerOff> nodes, Map<String, String> roles) {
+        String what = nodes.size() == 1 ? "power off" : "power off, together with the others of this number";
+        table.nextNumber();
+        nodes.forEach(node -> table.add(node.node(), roles.get(node.node()), change, what));
+    }
+
+    private static Map<String, String> roles(ShutdownPlan plan) {
+        Map<String, String> roles = new HashMap<>();
+        plan.extras().forEach(node -> roles.put(node.node(), "extra"));
+        plan.masters().forEach(node -> roles.put(node.node(), "master"));
+        plan.backends().forEach(node -> roles.put(node.node(), "backend"));
+        return roles;
+    }
+
+    private static String flushText(List<PoolToFlush> pools) {
+        int all = pools.stream().mapToInt(pool -> pool.volumes().size()).sum();
+        String each = pools.stream()
+                .map(pool -> pool.vpool() + ": " + pool.volumes().size())
+                .collect(Collectors.joining(", "));
+        return "flush " + Naming.counted(all, "volume") + " (" + each + ")";
+    }
+
+    private static Guest guest(MachineToStop machine) {
+        return new Guest(machine.node(), machine.name(), machine.state(), machine.autostart() ? "yes" : "no");
+    }
+}

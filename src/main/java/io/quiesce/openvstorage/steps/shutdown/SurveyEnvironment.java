@@ -1,0 +1,82 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.VPool;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.shutdown.SurveyFindings;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Survey environment",
+        text = "Looks at every node of the cluster without changing anything, and makes the plan for "
+                + "shutting it down.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "masterCount", text = "how many masters the plan has"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyEnvironment implements PlanSurvey {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final EnvironmentLook look;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+
+    SurveyEnvironment(Leases leases, Inventory inventory, EnvironmentLook look, ApprovedPlan plans, HostCheck hosts) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.look = look;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Lease lease = leases.ofRun(assignment.rootId());
+        Cluster cluster = inventory.require(lease.cluster());
+        Survey survey = look.survey(cluster, assignment.runner());
+        ShutdownPlan whole =
+                ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
+        Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
+        Set<String> leftOut = new TreeSet<>(LeaveOut.of(lease).names());
+        leftOut.removeIf(name -> !vpools.contains(name) && cluster.node(name).isEmpty());
+        ShutdownPlan plan = whole.without(leftOut);
+        List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofStack, assignment, answering, cluster.nodeNames());
+        SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownWording.view(lease, surveyed));
+        int masterCount = plan.masters().size();
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));
+    }
+}

@@ -1,0 +1,103 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.openvstorage.shutdown.ServerFindings;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Survey server",
+        version = 2,
+        text = "The step looks at every node of the cluster without changing anything. It counts the "
+                + "masters and makes the plan for one server. If the server has to stay online, the step "
+                + "says why.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "mayBeStopped", text = "true if nothing keeps the server online"),
+            @Described.Sets(name = "keptOnline", text = "what keeps it online, or empty"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false,
+        doneWhen = "mayBeStopped")
+@Component
+final class SurveyServer implements PlanSurvey {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final EnvironmentLook look;
+    private final ApprovedPlan plans;
+    private final Transcript transcript;
+    private final HostCheck hosts;
+
+    SurveyServer(
+            Leases leases,
+            Inventory inventory,
+            EnvironmentLook look,
+            ApprovedPlan plans,
+            Transcript transcript,
+            HostCheck hosts) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.look = look;
+        this.plans = plans;
+        this.transcript = transcript;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        Lease lease = leases.ofRun(rootId);
+        Cluster cluster = inventory.require(lease.cluster());
+        Target server = new Target(cluster.name(), lease.setting("node"));
+        Survey survey = look.survey(cluster, assignment.runner());
+        QuorumVerdict quorum = MasterCount.without(server, survey);
+        boolean stopsMachines = lease.setting("vms").equals("stop");
+        List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings = hosts.addTo(ofServer, assignment, answering, List.of(server.node()));
+        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
+        ShownPlan shown = plans.keep(rootId, plan, this, ShutdownWording.view(lease, plan));
+        String obstacles = obstacles(findings, server);
+        String reason =
+                obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, rootId, server.node(), obstacles);
+        return Outcome.done(
+                Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
+                Map.of("planView", shown.view()));
+    }
+
+    private static String obstacles(List<Finding> findings, Target server) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .map(finding -> finding.subject().equals(server.node())
+                        ? finding.text()
+                        : finding.subject() + ": " + finding.text())
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,20 @@
+package io.quiesce.openvstorage.steps.state;
+
+import io.quiesce.openvstorage.volumes.Volumes;
+import io.quiesce.transcript.Origin;
+
+/** Names the things that a run makes on vPools, so that the run can find and remove them. */
+public final class LeftoverNames {
+
+    private LeftoverNames() {}
+
+    public static String snapshot(String rootId) {
+        return Volumes.PREFIX + runMark(rootId);
+    }
+
+    /** Returns the part of a name that is unique to the run. */
+    public static String runMark(String rootId) {
+        String prefix = Origin.runPrefix(rootId);
+        return prefix.substring(0, prefix.length() - 1);
+    }
+}

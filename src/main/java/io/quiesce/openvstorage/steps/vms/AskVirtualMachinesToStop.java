@@ -1,0 +1,36 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Ask virtual machines to stop",
+        text = "Asks each guest that runs on the nodes of the approved plan to shut down, as if its "
+                + "power button were pressed. It only asks: whether the guests listen, samples tell.",
+        destructive = true,
+        plan = true,
+        needs = "recordRunningVirtualMachines",
+        undoes = "sampleFlush")
+@Component
+final class AskVirtualMachinesToStop implements Step {
+
+    private final GuestsOfPlan guests;
+
+    AskVirtualMachinesToStop(GuestsOfPlan guests) {
+        this.guests = guests;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        return guests.stop(
+                assignment,
+                guests.read(assignment),
+                VirtualMachines::askToStop,
+                name(),
+                "The virtual machines of these nodes are not asked to stop.");
+    }
+}

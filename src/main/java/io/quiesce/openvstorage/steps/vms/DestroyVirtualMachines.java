@@ -1,0 +1,44 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.drain.ConfirmedForce;
+import io.quiesce.transcript.Decisions;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Destroy virtual machines",
+        version = 3,
+        text = "Cuts the power of the virtual machines that were listed when one person chose destroy and "
+                + "another confirmed it; their disks stay. Refuses without that confirmation. A machine "
+                + "that was not on the list keeps running.",
+        destructive = true,
+        plan = true,
+        force = "destroy")
+@Component
+final class DestroyVirtualMachines implements Step {
+
+    private final Decisions decisions;
+    private final GuestsOfPlan guests;
+
+    DestroyVirtualMachines(Decisions decisions, GuestsOfPlan guests) {
+        this.decisions = decisions;
+        this.guests = guests;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "destroy");
+        RunningGuests agreed = guests.read(assignment).only(confirmed);
+        return guests.stop(
+                assignment,
+                agreed,
+                VirtualMachines::destroy,
+                name(),
+                "The virtual machines of these nodes are not destroyed.");
+    }
+}

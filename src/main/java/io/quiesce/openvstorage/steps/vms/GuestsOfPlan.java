@@ -1,0 +1,83 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.vms.VirtualMachine;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.transcript.Decisions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Lists and stops the virtual machines on the nodes of the approved plan, except on nodes that people skipped. */
+@Component
+public final class GuestsOfPlan {
+
+    /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
+    public static final Set<String> STEPS = Set.of(
+            Step.beanOf(RecordRunningVirtualMachines.class),
+            Step.beanOf(AskVirtualMachinesToStop.class),
+            Step.beanOf(SampleVirtualMachines.class),
+            Step.beanOf(DestroyVirtualMachines.class));
+
+    private final ApprovedPlan plans;
+    private final Decisions decisions;
+    private final FanOut fanOut;
+
+    GuestsOfPlan(ApprovedPlan plans, Decisions decisions, FanOut fanOut) {
+        this.plans = plans;
+        this.decisions = decisions;
+        this.fanOut = fanOut;
+    }
+
+    interface StopRequest {
+        Reading<?> send(VirtualMachines libvirt, Target target, String machine);
+    }
+
+    RunningGuests read(Assignment assignment) {
+        return read(plans.of(assignment.rootId(), SurveyedShutdown.class).plan(), assignment);
+    }
+
+    RunningGuests read(ShutdownPlan plan, Assignment assignment) {
+        return RunningGuests.read(
+                plan, decisions.skipped(assignment.rootId(), STEPS)::contains, assignment.runner(), fanOut);
+    }
+
+    /** Sends the request to each of these running machines. The nodes are handled in parallel. */
+    Outcome stop(
+            Assignment assignment, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
+        Map<Target, String> problems = new TreeMap<>(machines.notRead());
+        if (!machines.running().isEmpty()) {
+            VirtualMachines libvirt = new VirtualMachines(assignment.runner());
+            fanOut.over(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
+                    .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
+        }
+        return problems.isEmpty()
+                ? Outcome.done()
+                : Outcome.disturbed(
+                        Failures.onNodes(step, problems, whatSkipMeans).withSilent(machines.silentNodes()));
+    }
+
+    /** Returns the last problem. Only a missing answer is one: the samples reveal a refused or ignored request. */
+    private static Optional<String> stopOn(
+            Target target, RunningGuests machines, VirtualMachines libvirt, StopRequest request) {
+        Optional<String> problem = Optional.empty();
+        for (VirtualMachine machine : machines.running().getOrDefault(target, List.of())) {
+            if (request.send(libvirt, target, machine.name()) instanceof Reading.NotRead<?> failed) {
+                problem = Optional.of(machine.name() + ": " + failed.why());
+            }
+        }
+        return problem;
+    }
+}

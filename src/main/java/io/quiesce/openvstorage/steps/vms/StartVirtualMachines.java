@@ -1,0 +1,51 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.Failures;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Start virtual machines",
+        text = "Starts each virtual machine of the approved plan that does not run; those that run, and "
+                + "all others, are left alone.",
+        destructive = true,
+        plan = true,
+        needs = "lookAtServices",
+        owes = "waitForVirtualMachines")
+@Component
+final class StartVirtualMachines implements Step {
+
+    private final ApprovedPlan plans;
+    private final FanOut fanOut;
+    private final StillThere stillThere;
+
+    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut, StillThere stillThere) {
+        this.plans = plans;
+        this.fanOut = fanOut;
+        this.stillThere = stillThere;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        GuestsToRestart machines = GuestsToRestart.of(
+                plans.of(assignment.rootId(), SurveyedRestart.class).plan());
+        if (machines.isEmpty()) {
+            return Outcome.done();
+        }
+        Map<Target, String> problems = machines.start(
+                new VirtualMachines(assignment.runner()), fanOut, nodes -> stillThere.ask(nodes, assignment.runner()));
+        return problems.isEmpty()
+                ? Outcome.done()
+                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
+    }
+}

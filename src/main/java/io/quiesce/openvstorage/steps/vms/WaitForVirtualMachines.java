@@ -1,0 +1,50 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.Failures;
+import java.time.Duration;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** A short wait is enough: a guest that cannot reach its disk, or whose process dies, fails in its first seconds. */
+@Described(
+        name = "Wait for virtual machines",
+        text = "Looks some seconds later whether each virtual machine of the approved plan still runs.",
+        needs = "startVirtualMachines")
+@Component
+final class WaitForVirtualMachines implements Step {
+
+    private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
+
+    private final ApprovedPlan plans;
+    private final FanOut fanOut;
+
+    WaitForVirtualMachines(ApprovedPlan plans, FanOut fanOut) {
+        this.plans = plans;
+        this.fanOut = fanOut;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        GuestsToRestart machines = GuestsToRestart.of(
+                plans.of(assignment.rootId(), SurveyedRestart.class).plan());
+        if (machines.isEmpty()) {
+            return Outcome.done();
+        }
+        if (assignment.round() == 0) {
+            return Outcome.again(FIRST_SECONDS);
+        }
+        Map<Target, String> problems = machines.notRunning(new VirtualMachines(assignment.runner()), fanOut);
+        return problems.isEmpty()
+                ? Outcome.done()
+                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
+    }
+}

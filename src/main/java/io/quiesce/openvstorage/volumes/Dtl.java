@@ -1,0 +1,55 @@
+package io.quiesce.openvstorage.volumes;
+
+import io.quiesce.command.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Whether the volumes that other nodes own can do without this node. Each must write to its distributed transaction log
+ * ({@code OK_SYNC}) or have none ({@code OK_STANDALONE}). A volume that catches up or is degraded may hold its
+ * unflushed writes on one machine only. Pure.
+ *
+ * @param behind volumes whose owner does not report the log as in sync, sorted by key
+ * @param silent volumes that no owner reported; the only log of their latest writes may be on the leaving node
+ * @param notListed a sentence without a full stop for each vPool or node that could not be listed
+ */
+public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notListed) {
+
+    private static final Set<String> SAFE = Set.of("OK_SYNC", "OK_STANDALONE");
+
+    public Dtl {
+        behind = List.copyOf(behind);
+        silent = List.copyOf(silent);
+        notListed = List.copyOf(notListed);
+    }
+
+    /**
+     * Judges the volumes that the nodes listed.
+     *
+     * @param listing the merged results of {@link Volumes#list}; a vPool or node that could not be asked is not safe
+     * @param leaving the node to be taken down; its own volumes go down with it and are ignored
+     */
+    public static Dtl of(VolumeSample listing, Target leaving) {
+        List<Volume> behind = new ArrayList<>();
+        List<Volume> silent = new ArrayList<>();
+        for (Volume volume : listing.volumes()) {
+            boolean leaves = leaving.equals(listing.holders().get(volume.key()));
+            if (!leaves && volume.takesWrites() && !SAFE.contains(volume.dtl())) {
+                (volume.reportedByOwner() ? behind : silent).add(volume);
+            }
+        }
+        List<String> notListed = new ArrayList<>();
+        for (String vpool : new TreeSet<>(listing.silentPools())) {
+            notListed.add("no node could list the volumes of " + vpool);
+        }
+        new TreeMap<>(listing.notRead()).forEach((target, why) -> {
+            if (!target.equals(leaving)) {
+                notListed.add("the volumes of " + target.node() + " could not be listed: " + why);
+            }
+        });
+        return new Dtl(behind, silent, notListed);
+    }
+}

@@ -1,0 +1,86 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.notifications.Appeal;
+import io.quiesce.plan.Moments;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Accepts requests to approve a shutdown in advance, and notifies the approvers. */
+@Component
+public final class ApprovalRequests {
+
+    private static final Logger log = LoggerFactory.getLogger(ApprovalRequests.class);
+
+    private final Approvals approvals;
+    private final Appeal appeal;
+    private final TransactionTemplate transaction;
+
+    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction) {
+        this.approvals = approvals;
+        this.appeal = appeal;
+        this.transaction = transaction;
+    }
+
+    /** Whether the approvers have an address for notices. If not, the requester has to tell them. */
+    public boolean areTold() {
+        return appeal.reaches(Approval.APPROVER);
+    }
+
+    /** Stores a request and notifies the approvers. */
+    public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
+        LocalDate lastDay = Approval.lastDay(until, Moments.zone());
+        transaction.executeWithoutResult(status -> appeal.ask(
+                subject(approvals.ask(clusters, backend, reason, until, person)),
+                Approval.APPROVER,
+                String.join(", ", clusters),
+                "Approve a shutdown for when the power fails?",
+                "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
+                        .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),
+                "in-advance"));
+    }
+
+    /** False if the approval has changed since the person looked at it. */
+    public boolean approve(long no, String person) {
+        return Boolean.TRUE.equals(
+                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person + " approved it.")));
+    }
+
+    /** Returns false if the approval was already withdrawn. */
+    public boolean withdraw(long no, String person) {
+        return Boolean.TRUE.equals(
+                transaction.execute(status -> closeIf(approvals.withdraw(no, person), no, person + " withdrew it.")));
+    }
+
+    /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
+    @Scheduled(fixedDelay = 60_000)
+    void lapse() {
+        try {
+            for (long no : approvals.lapsed()) {
+                transaction.executeWithoutResult(status -> appeal.close(subject(no), "Its last day is over."));
+            }
+        } catch (RuntimeException e) {
+            // the package work already logs a database outage, once
+            if (DatabaseTrouble.of(e).isEmpty()) {
+                log.warn("looking for requests that have run out failed and is tried again: {}", e.toString());
+            }
+        }
+    }
+
+    private boolean closeIf(boolean isNews, long no, String how) {
+        if (isNews) {
+            appeal.close(subject(no), how);
+        }
+        return isNews;
+    }
+
+    private static String subject(long no) {
+        return "in-advance-" + no;
+    }
+}

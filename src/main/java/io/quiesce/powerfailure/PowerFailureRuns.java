@@ -1,0 +1,187 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.notifications.AutomaticAnswers;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stores which runs are in progress during a power failure. Reads their open questions from the engine's tables. Uses
+ * the caller's transaction.
+ */
+@Component
+final class PowerFailureRuns implements AutomaticAnswers {
+
+    private static final String OPEN_QUESTIONS =
+            """
+            select r.*, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
+            from ACT_RU_TASK T
+            join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
+            join power_failure_run r on r.root_id = E.ROOT_PROC_INST_ID_
+            where r.reported_at > ? and %s
+            order by T.CREATE_TIME_, T.ID_""";
+
+    private static final String IS_HANDLED = "exists (select 1 from power_failure_question q where q.task_id = T.ID_)";
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    PowerFailureRuns(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /** Records a report of a power failure for this run. All open questions of the run are then handled again. */
+    void report(String run, String cluster, boolean begunByIt, String person) {
+        OffsetDateTime now = now();
+        int changed = jdbc.sql(
+                        """
+                        update power_failure_run set reported_by = ?, reported_at = ?,
+                            failed_at = case when back_at is null then failed_at else ? end, back_at = null
+                        where root_id = ?""")
+                .params(person, now, now, run)
+                .update();
+        if (changed > 0) {
+            reopenQuestions(run);
+        } else {
+            jdbc.sql(
+                            """
+                            insert into power_failure_run
+                                (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at)
+                            values (?, ?, ?, ?, ?, ?)""")
+                    .params(run, cluster, begunByIt, person, now, now)
+                    .update();
+        }
+    }
+
+    /** Hands a run's power failure on to the run that replaces it. This is no new report, so its times stay. */
+    void replace(String run, String replacement) {
+        jdbc.sql(
+                        """
+                        insert into power_failure_run
+                            (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
+                        select cast(? as varchar(64)), cluster, begun_by_it, reported_by, failed_at, reported_at,
+                            replaced_runs + 1
+                        from power_failure_run where root_id = ?""")
+                .params(replacement, run)
+                .update();
+    }
+
+    /** Waits for an engine that is answering a question of this run, and keeps others out until the transaction ends. */
+    void lock(String run) {
+        jdbc.sql("select root_id from power_failure_run where root_id = ? for update")
+                .param(run)
+                .query(String.class)
+                .list();
+    }
+
+    /** Records that the cluster's power is back. Returns the runs, active or not, for which it was still out. */
+    List<String> back(String cluster, String person) {
+        // the lock waits for an engine that is taking a question just now
+        List<String> affected = jdbc.sql(
+                        "select root_id from power_failure_run where cluster = ? and back_at is null for update")
+                .param(cluster)
+                .query(String.class)
+                .list();
+        for (String run : affected) {
+            jdbc.sql("update power_failure_run set reported_by = ?, back_at = ? where root_id = ?")
+                    .params(person, now(), run)
+                    .update();
+            reopenQuestions(run);
+        }
+        return affected;
+    }
+
+    private void reopenQuestions(String run) {
+        jdbc.sql("delete from power_failure_question where root_id = ?")
+                .param(run)
+                .update();
+    }
+
+    /** Returns the cluster's latest run for which a power failure was reported. */
+    Optional<PowerFailureRun> latest(String cluster) {
+        return jdbc.sql(
+                        """
+                        select * from power_failure_run where cluster = ?
+                        order by reported_at desc, replaced_runs desc fetch first 1 rows only""")
+                .param(cluster)
+                .query((row, index) -> new PowerFailureRun(
+                        row.getString("root_id"),
+                        row.getObject("reported_at", OffsetDateTime.class).toInstant(),
+                        PowerFailureRows.instantOrNull(row, "back_at")))
+                .optional();
+    }
+
+    /** Returns the open questions that no engine has handled yet, oldest first. */
+    List<PowerFailureQuestion> questions() {
+        return openQuestions("not " + IS_HANDLED, now().minus(PowerFailure.MAX_SILENCE));
+    }
+
+    @Override
+    public Set<String> pendingTasks() {
+        return questions().stream().map(PowerFailureQuestion::task).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the plans that were left to people and that nobody has claimed, while the power is still out. Leaves out
+     * runs that a person started, and runs that have replaced {@code maxReplacements} others.
+     */
+    List<PowerFailureQuestion> unansweredPlans(Instant reportedSince, int maxReplacements) {
+        String condition = IS_HANDLED
+                + " and T.TASK_DEF_KEY_ = ? and T.ASSIGNEE_ is null"
+                + " and r.begun_by_it and r.back_at is null and r.replaced_runs < ?";
+        return openQuestions(
+                condition, reportedSince.atOffset(ZoneOffset.UTC), AnswerInAdvance.APPROVE_PLAN, maxReplacements);
+    }
+
+    private List<PowerFailureQuestion> openQuestions(String condition, Object... values) {
+        return jdbc.sql(OPEN_QUESTIONS.formatted(condition))
+                .params(values)
+                .query((row, index) -> question(row, row.getString("task"), row.getString("name")))
+                .list();
+    }
+
+    private static PowerFailureQuestion question(ResultSet row, String task, String name) throws SQLException {
+        return new PowerFailureQuestion(
+                row.getString("root_id"),
+                task,
+                name,
+                row.getBoolean("begun_by_it"),
+                row.getString("reported_by"),
+                row.getObject("failed_at", OffsetDateTime.class).toInstant(),
+                row.getObject("reported_at", OffsetDateTime.class).toInstant(),
+                PowerFailureRows.instantOrNull(row, "back_at"));
+    }
+
+    /**
+     * Marks a question as handled. Further reports for its run wait until the caller's transaction ends.
+     *
+     * @throws org.springframework.dao.DuplicateKeyException if another engine was faster
+     * @throws OutdatedReport if a report has arrived since the question was read
+     */
+    void take(PowerFailureQuestion question) {
+        PowerFailureQuestion current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
+                .param(question.run())
+                .query((row, index) -> question(row, question.task(), question.name()))
+                .single();
+        if (!current.equals(question)) {
+            throw new OutdatedReport(question.run());
+        }
+        jdbc.sql("insert into power_failure_question (task_id, root_id) values (?, ?)")
+                .params(question.task(), question.run())
+                .update();
+    }
+
+    private OffsetDateTime now() {
+        return Instant.now(clock).atOffset(ZoneOffset.UTC);
+    }
+}

@@ -1,0 +1,18 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
+import java.time.Instant;
+
+/**
+ * A report that a cluster has lost its power.
+ *
+ * @param cluster empty if the report named none
+ * @param person the login that sent it
+ * @param failedAt when this failure was first reported
+ */
+record PowerReport(String cluster, String person, Instant failedAt) {
+
+    PowerReportOutcome outcome(ReportState state, String run, String text) {
+        return new PowerReportOutcome(cluster, state, run, text);
+    }
+}

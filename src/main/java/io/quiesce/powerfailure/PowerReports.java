@@ -1,0 +1,200 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.command.Target;
+import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.steps.support.Sighting;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Acts on the report that one cluster has lost its power, or that it is back. */
+@Component
+final class PowerReports {
+
+    private static final Logger log = LoggerFactory.getLogger(PowerReports.class);
+
+    private static final String STALE =
+            "The power was reported back. This report repeats an earlier one, and starts nothing.";
+    private static final String STOPPED = "The shutdown for this power failure was stopped. A repeated report starts no"
+            + " other. Start one by hand, or report first that the power is back.";
+    private static final String SWITCHED_ON =
+            "The cluster was shut down for this power failure, and has been switched on since. A retry starts nothing.";
+
+    private final PowerFailureRows failures;
+    private final PowerFailureRuns runs;
+    private final ShutdownRuns shutdowns;
+    private final NodeProbes probes;
+    private final PowerAlarms alarms;
+    private final OnBehalf onBehalf;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    PowerReports(
+            PowerFailureRows failures,
+            PowerFailureRuns runs,
+            ShutdownRuns shutdowns,
+            NodeProbes probes,
+            PowerAlarms alarms,
+            OnBehalf onBehalf,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.failures = failures;
+        this.runs = runs;
+        this.shutdowns = shutdowns;
+        this.probes = probes;
+        this.alarms = alarms;
+        this.onBehalf = onBehalf;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /** Whether a report of the script of earlier releases would, at this moment, be its automatic retry. */
+    boolean expectsRetry(String cluster) {
+        return failures.of(cluster)
+                .filter(failure -> failure.expectsRetry(Instant.now(clock)))
+                .isPresent();
+    }
+
+    /**
+     * Starts the cluster's shutdown, unless one is running, the cluster is off, or a person has decided otherwise.
+     *
+     * @param isRetry whether the report is an automatic retry, which says nothing new about the power
+     * @param endedWell tests whether a run has ended with its work done
+     */
+    PowerReportOutcome failed(String cluster, String person, boolean isRetry, Predicate<String> endedWell) {
+        Optional<PowerFailure> over = failures.of(cluster).filter(latest -> latest.backAt() != null);
+        if (isRetry && over.isPresent()) {
+            return ignored(new PowerReport(cluster, person, over.get().failedAt()), "", STALE);
+        }
+        PowerReport report =
+                new PowerReport(cluster, person, failures.report(cluster).failedAt());
+        if (cluster.isEmpty()) {
+            return refused(report, "%s reported it, but named no cluster.".formatted(person));
+        }
+        if (!shutdowns.clusters().contains(cluster)) {
+            return refused(report, "Quiesce does not know how to shut this cluster down.");
+        }
+        return join(report, isRetry)
+                .or(() -> runs.latest(cluster).flatMap(last -> after(last, report, isRetry, endedWell)))
+                .orElseGet(() -> start(report));
+    }
+
+    /** Handles a report after a shutdown that is over or being aborted. Returns empty if that has no bearing on it. */
+    private Optional<PowerReportOutcome> after(
+            PowerFailureRun last, PowerReport report, boolean isRetry, Predicate<String> endedWell) {
+        boolean isSameFailure = last.belongsTo(report);
+        if (isSameFailure && !endedWell.test(last.id())) {
+            // a concurrent report may have started this run just now
+            return join(report, isRetry).or(() -> Optional.of(ignored(report, last.id(), STOPPED)));
+        }
+        List<Target> nodes = probes.nodesToPowerOff(report.cluster(), shutdowns.includesBackend(report.cluster()));
+        // silence counts without a BMC's word only for nodes that were shut down during this very failure
+        if (probes.all(nodes, isSameFailure ? Sighting::isDown : Sighting::isProvedOff, last.id(), report.person())) {
+            return Optional.of(report.outcome(ReportState.off, last.id(), "The cluster is off already."));
+        }
+        if (!isSameFailure) {
+            return Optional.empty();
+        }
+        // the nodes are on again, so the power has been back, although nobody reported that
+        return Optional.of(
+                isRetry
+                        ? ignored(report, last.id(), SWITCHED_ON)
+                        : start(new PowerReport(
+                                report.cluster(),
+                                report.person(),
+                                failures.renew(report.cluster()).failedAt())));
+    }
+
+    private Optional<PowerReportOutcome> join(PowerReport report, boolean isRetry) {
+        Optional<String> running = shutdowns.running(report.cluster()).filter(run -> !shutdowns.isAborted(run));
+        return running.filter(run -> (isRetry && isKnown(run, report)) || attach(run, report))
+                .map(run -> report.outcome(ReportState.running, run, "A shutdown is on its way already."));
+    }
+
+    private boolean isKnown(String run, PowerReport report) {
+        return runs.latest(report.cluster())
+                .filter(last -> last.id().equals(run) && last.belongsTo(report))
+                .isPresent();
+    }
+
+    /** Records the report for a running shutdown. Returns false if the run has ended in the meantime. */
+    private boolean attach(String run, PowerReport report) {
+        writeOnce(() -> {
+            boolean isBack = failures.lockAndIsBack(report.cluster());
+            runs.lock(run);
+            if (!isBack && isRunning(run, report)) {
+                runs.report(run, report.cluster(), false, report.person());
+                alarms.shutdownIsOnItsWay(run, report.cluster());
+            }
+        });
+        return isRunning(run, report);
+    }
+
+    private boolean isRunning(String run, PowerReport report) {
+        return shutdowns.running(report.cluster()).equals(Optional.of(run));
+    }
+
+    private PowerReportOutcome start(PowerReport report) {
+        try {
+            return Objects.requireNonNull(
+                    onBehalf.ofOperator(report.person(), () -> transaction.execute(status -> startUnlessBack(report))));
+        } catch (RuntimeException e) {
+            String why =
+                    ForWhoeverAsked.among(e).map(ForWhoeverAsked::getMessage).orElse(e.toString());
+            // a concurrent report of the same failure may have started the run
+            return join(report, false).orElseGet(() -> refused(report, why));
+        }
+    }
+
+    /** The power may have come back while the nodes were probed. */
+    private PowerReportOutcome startUnlessBack(PowerReport report) {
+        if (failures.lockAndIsBack(report.cluster())) {
+            return report.outcome(ReportState.ignored, "", "The power was reported back in the meantime.");
+        }
+        String run = shutdowns.start(report.cluster(), report.person());
+        runs.report(run, report.cluster(), true, report.person());
+        alarms.shutdownBegins(run, report.cluster());
+        return report.outcome(ReportState.started, run, "The shutdown has begun.");
+    }
+
+    private PowerReportOutcome ignored(PowerReport report, String run, String why) {
+        log.warn("a report of a power failure of the cluster '{}' is ignored: {}", report.cluster(), why);
+        writeOnce(() -> alarms.reportIsIgnored(report, run, why));
+        return report.outcome(ReportState.ignored, run, why);
+    }
+
+    private PowerReportOutcome refused(PowerReport report, String why) {
+        log.error("the power of the cluster '{}' fails, and its shutdown cannot begin: {}", report.cluster(), why);
+        writeOnce(() -> alarms.shutdownCannotBegin(report, why));
+        return report.outcome(ReportState.refused, "", why);
+    }
+
+    /** Runs the write in a transaction. Ignores a duplicate key, which means that a concurrent report was faster. */
+    private void writeOnce(Runnable write) {
+        try {
+            transaction.executeWithoutResult(status -> write.run());
+        } catch (DuplicateKeyException somebodyWasFaster) {
+            log.debug("another report of the same power failure was faster");
+        }
+    }
+
+    /** Ends the cluster's power failure. Returns an outcome if a shutdown for that failure is still in progress. */
+    Optional<PowerReportOutcome> back(String cluster, String person) {
+        return Objects.requireNonNull(transaction.execute(status -> {
+            failures.back(cluster);
+            List<String> affected = runs.back(cluster, person);
+            Optional<String> running = shutdowns.running(cluster).filter(affected::contains);
+            alarms.powerIsBack(cluster, running.isPresent());
+            return running.map(run -> new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON));
+        }));
+    }
+}

@@ -1,0 +1,91 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.transcript.Decisions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.stereotype.Component;
+
+/** Finds the running shutdown of a cluster, or starts one for a power failure. */
+@Component
+final class ShutdownRuns {
+
+    /** A short drain limit, so that people learn early why a shutdown is slow. Reaching the limit forces nothing. */
+    private static final String ASK_AFTER = "PT5M";
+
+    private final Inventory inventory;
+    private final Originals runbooks;
+    private final FurtherFields further;
+    private final Approvals approvals;
+    private final Leases leases;
+    private final Decisions decisions;
+    private final RuntimeService runtime;
+
+    ShutdownRuns(
+            Inventory inventory,
+            Originals runbooks,
+            FurtherFields further,
+            Approvals approvals,
+            Leases leases,
+            Decisions decisions,
+            RuntimeService runtime) {
+        this.inventory = inventory;
+        this.runbooks = runbooks;
+        this.further = further;
+        this.approvals = approvals;
+        this.leases = leases;
+        this.decisions = decisions;
+        this.runtime = runtime;
+    }
+
+    /** Returns the clusters with a runbook that shuts them down by a plan and needs only the usual start form. */
+    List<String> clusters() {
+        return inventory.clusters().stream()
+                .filter(cluster -> runbooks.starts().containsKey(runbook(cluster)))
+                .filter(cluster -> !further.areAskedBy(runbook(cluster)))
+                .map(Cluster::name)
+                .toList();
+    }
+
+    private static String runbook(Cluster cluster) {
+        return cluster.stack().word() + "-shutdown";
+    }
+
+    Optional<String> running(String cluster) {
+        Optional<String> shutdown = inventory.cluster(cluster).map(ShutdownRuns::runbook);
+        return leases.of(cluster)
+                .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
+                .map(Lease::rootId)
+                .filter(leases::runExists);
+    }
+
+    boolean isAborted(String run) {
+        return decisions.latest(run, decision -> decision.is("abort")).isPresent();
+    }
+
+    /** Whether a shutdown that started now would power the backend nodes off too. */
+    boolean includesBackend(String cluster) {
+        return approvals.of(cluster).stream().anyMatch(Approval::backend);
+    }
+
+    /** Returns the id of the new run. */
+    String start(String cluster, String person) {
+        Map<String, Object> variables = new HashMap<>();
+        variables.put("cluster", cluster);
+        variables.put("reason", "The power fails, as %s reported.".formatted(person));
+        variables.put("drainLimit", ASK_AFTER);
+        if (includesBackend(cluster)) {
+            variables.put("powerOffBackend", true);
+        }
+        String runbook = runbook(inventory.require(cluster));
+        return runtime.startProcessInstanceByKey(runbook, variables).getId();
+    }
+}

@@ -1,6 +1,0 @@
-package io.quiesce.runbooks;
-
-import java.util.Map;
-
-/** A runbook with all that it needs. {@code files} holds only those of its files that are in the watched folder. */
-record FolderRunbook(Runbook runbook, Map<String, String> files) {}

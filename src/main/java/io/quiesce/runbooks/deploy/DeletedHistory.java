@@ -1,0 +1,68 @@
+package io.quiesce.runbooks.deploy;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Records whose history the engine deletes, and who asked for it. Thread-safe; works in the caller's transaction. */
+@Component
+public final class DeletedHistory {
+
+    private final JdbcClient jdbc;
+    private final Clock clock;
+
+    DeletedHistory(JdbcClient jdbc, Clock clock) {
+        this.jdbc = jdbc;
+        this.clock = clock;
+    }
+
+    /** Must be called while the engine still has the instance. */
+    void record(String instanceId, String person) {
+        jdbc.sql(
+                        """
+                        insert into deleted_history
+                            (instance_id, root_id, process_key, business_key, started_by, deleted_by, deleted_at)
+                        select ID_, coalesce(ROOT_PROC_INST_ID_, ID_), coalesce(PROC_DEF_KEY_, ''),
+                            coalesce(BUSINESS_KEY_, ''), coalesce(START_USER_ID_, ''), ?, ?
+                        from ACT_HI_PROCINST
+                        where ID_ = ? and not exists (select 1 from deleted_history where instance_id = ID_)""")
+                .params(person, Instant.now(clock).atOffset(ZoneOffset.UTC), instanceId)
+                .update();
+    }
+
+    /** Returns the deleted parts of a run, the run itself included. */
+    public List<DeletedInstance> of(String runId) {
+        return jdbc.sql("select * from deleted_history where root_id = ? order by deleted_at, process_key")
+                .param(runId)
+                .query(DeletedHistory::read)
+                .list();
+    }
+
+    /** Returns deleted runs without their phases, the latest deletion first. */
+    public List<DeletedInstance> latestRuns(int max) {
+        return jdbc.sql(
+                        """
+                        select * from deleted_history where instance_id = root_id
+                        order by deleted_at desc fetch first %d rows only"""
+                                .formatted(max))
+                .query(DeletedHistory::read)
+                .list();
+    }
+
+    private static DeletedInstance read(ResultSet row, int index) throws SQLException {
+        return new DeletedInstance(
+                row.getString("instance_id"),
+                row.getString("root_id"),
+                row.getString("process_key"),
+                row.getString("business_key"),
+                row.getString("started_by"),
+                row.getString("deleted_by"),
+                row.getObject("deleted_at", OffsetDateTime.class).toInstant());
+    }
+}

@@ -1,0 +1,89 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.camunda.bpm.engine.runtime.ProcessInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Reads what the diagrams of a run do on hosts. A deployment never changes, so its files are read once. Thread-safe. */
+@Component
+public final class DeployedDiagram {
+
+    private final ObjectProvider<RuntimeService> runtime;
+    private final ObjectProvider<RepositoryService> repository;
+    private final StepCatalogue steps;
+    private final Map<String, Drawn> read = new ConcurrentHashMap<>();
+
+    DeployedDiagram(
+            ObjectProvider<RuntimeService> runtime, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
+        this.runtime = runtime;
+        this.repository = repository;
+        this.steps = steps;
+    }
+
+    /**
+     * A runbook as it was deployed.
+     *
+     * @param name its display name
+     */
+    public record Drawn(String name, DrawnRunbook runbook) {
+
+        /** Its steps that change hosts or send them commands, in the order in which a run reaches them. */
+        public List<DrawnAct> acts() {
+            return runbook.outline().acts();
+        }
+    }
+
+    /**
+     * Returns the runbook of an active run.
+     *
+     * @throws IllegalStateException if there is no such run
+     */
+    public Drawn of(String rootId) {
+        String definitionId =
+                definitionOf(rootId).orElseThrow(() -> new IllegalStateException("there is no run " + rootId));
+        return read.computeIfAbsent(definitionId, this::read);
+    }
+
+    /** Returns the id of a run's process definition; empty if the run is not active. */
+    Optional<String> definitionOf(String rootId) {
+        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(rootId);
+        return Optional.ofNullable(query.singleResult()).map(ProcessInstance::getProcessDefinitionId);
+    }
+
+    /** Returns the files that were deployed with a process definition, by their names. */
+    Map<String, FileText> filesOf(String definitionId) {
+        RepositoryService deployed = repository.getObject();
+        String deployment = deployed.getProcessDefinition(definitionId).getDeploymentId();
+        Map<String, FileText> files = new TreeMap<>();
+        deployed.getDeploymentResources(deployment)
+                .forEach(file -> files.put(file.getName(), FileText.of(file.getBytes())));
+        return files;
+    }
+
+    private Drawn read(String definitionId) {
+        ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
+        return new Drawn(
+                definition.getName() == null ? definition.getKey() : definition.getName(),
+                DrawnRunbook.of(definition.getKey(), filesOf(definitionId), shippedDiagrams(), steps));
+    }
+
+    /** Reads those in the jar, because an editor can change the folder that overrides them. */
+    private static Map<String, FileText> shippedDiagrams() {
+        Map<String, FileText> files = new TreeMap<>();
+        RunbookFiles.diagramsInJar().texts().forEach((name, text) -> files.put(name, FileText.of(text)));
+        return files;
+    }
+}

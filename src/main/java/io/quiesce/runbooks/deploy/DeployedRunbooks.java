@@ -1,0 +1,51 @@
+package io.quiesce.runbooks.deploy;
+
+import java.util.Optional;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores the digests of the runbooks last deployed from folders. Thread-safe; uses the caller's transaction. */
+@Component
+final class DeployedRunbooks {
+
+    private final JdbcClient jdbc;
+
+    DeployedRunbooks(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Returns the digests of the last deployment, and locks their row until the transaction ends. */
+    Optional<Digests> locked(Door door, String runbook) {
+        return jdbc.sql("select files, content from deployed_runbook where runbook = ? and door = ? for update")
+                .params(runbook, door.name())
+                .query((row, index) -> new Digests(row.getString("files"), row.getString("content")))
+                .optional();
+    }
+
+    /**
+     * Inserts the digests after {@link #locked} has found none.
+     *
+     * @throws org.springframework.dao.DuplicateKeyException if another engine has inserted them meanwhile
+     */
+    void keepFirst(Door door, String runbook, Digests digests) {
+        jdbc.sql("insert into deployed_runbook (runbook, door, files, content) values (?, ?, ?, ?)")
+                .params(runbook, door.name(), digests.files(), digests.content())
+                .update();
+    }
+
+    /** Updates or inserts the digests. */
+    void keep(Door door, String runbook, Digests digests) {
+        int known = jdbc.sql("update deployed_runbook set files = ?, content = ? where runbook = ? and door = ?")
+                .params(digests.files(), digests.content(), runbook, door.name())
+                .update();
+        if (known == 0) {
+            keepFirst(door, runbook, digests);
+        }
+    }
+
+    void forget(Door door, String runbook) {
+        jdbc.sql("delete from deployed_runbook where runbook = ? and door = ?")
+                .params(runbook, door.name())
+                .update();
+    }
+}

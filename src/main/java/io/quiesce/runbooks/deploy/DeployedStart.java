@@ -1,0 +1,42 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.rules.model.StartConditions;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.springframework.stereotype.Component;
+
+/**
+ * Reads the start conditions of a runbook from its deployed files. Caches them, because a deployment never changes.
+ * Thread-safe; must be called within an engine command.
+ */
+@Component
+public final class DeployedStart {
+
+    private final StepCatalogue steps;
+    private final Map<String, StartConditions> read = new ConcurrentHashMap<>();
+
+    DeployedStart(StepCatalogue steps) {
+        this.steps = steps;
+    }
+
+    public StartConditions of(ProcessDefinition runbook) {
+        return read.computeIfAbsent(
+                runbook.getId(), any -> StartConditions.of(runbook.getKey(), files(runbook.getDeploymentId()), steps));
+    }
+
+    /** Reads without an authorization check. A person who may start a runbook needs no right to read its files. */
+    private static Map<String, FileText> files(String deployment) {
+        Map<String, FileText> files = new TreeMap<>();
+        for (ResourceEntity resource :
+                Context.getCommandContext().getResourceManager().findResourcesByDeploymentId(deployment)) {
+            files.put(resource.getName(), FileText.of(resource.getBytes()));
+        }
+        return files;
+    }
+}

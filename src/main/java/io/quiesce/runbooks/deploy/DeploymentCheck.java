@@ -1,0 +1,115 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.SizeCheck;
+import io.quiesce.runbooks.folder.FolderFileContent;
+import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.rules.DeploymentRules;
+import io.quiesce.runbooks.rules.checks.LimitRules;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Submission;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
+import org.springframework.stereotype.Component;
+
+/**
+ * Checks every deployment against the rules, wherever it comes from. The engine calls this deployer first, within the
+ * deployment's transaction, so a refusal leaves nothing behind.
+ *
+ * <p>After a restart the engine reads old deployments again, and the check lets them pass. A new rule must not stop a
+ * run that is under way.
+ */
+@Component
+public final class DeploymentCheck implements Deployer {
+
+    private static final Set<Rule> INCOMPLETE = Set.of(Rule.MISSING_PROCESS, Rule.MISSING_FORM);
+
+    /** After these breaches nothing reads the files again, so that the refusal comes quickly. */
+    private static final Set<Rule> BEYOND_LIMITS = Set.of(Rule.LIMIT_EXCEEDED, Rule.TOO_MANY_PATHS);
+
+    private final DeploymentRules rules;
+    private final ShippedFiles shipped;
+
+    public DeploymentCheck(DeploymentRules rules, ShippedFiles shipped) {
+        this.rules = rules;
+        this.shipped = shipped;
+    }
+
+    /** Throws {@link DeploymentRefused} if a new deployment breaks a rule. */
+    @Override
+    public void deploy(DeploymentEntity deployment) {
+        // the engine also calls this method when it reloads an old deployment
+        if (!deployment.isNew()) {
+            return;
+        }
+        dropEmptyTenant(deployment);
+        Map<String, FileText> files = withinLimits(deployment);
+        List<Breach> breaches =
+                new ArrayList<>(rules.breaches(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+        if (breaches.stream().map(Breach::rule).anyMatch(BEYOND_LIMITS::contains)) {
+            throw new DeploymentRefused(
+                    breaches.stream()
+                            .filter(breach -> BEYOND_LIMITS.contains(breach.rule()))
+                            .toList(),
+                    List.of());
+        }
+        breaches.addAll(EngineFaults.in(deployment, files, breaches));
+        if (!breaches.isEmpty()) {
+            boolean incomplete = breaches.stream().map(Breach::rule).anyMatch(INCOMPLETE::contains);
+            throw new DeploymentRefused(breaches, incomplete ? neededBeside(files) : List.of());
+        }
+    }
+
+    /** A client may send the field for the tenant although it is empty. The engine would take that for a tenant. */
+    private static void dropEmptyTenant(DeploymentEntity deployment) {
+        if (deployment.getTenantId() != null && deployment.getTenantId().isBlank()) {
+            deployment.setTenantId(null);
+            deployment.getResources().values().forEach(resource -> resource.setTenantId(null));
+        }
+    }
+
+    /** Decodes the files, unless they exceed a limit. */
+    private static Map<String, FileText> withinLimits(DeploymentEntity deployment) {
+        Map<String, ResourceEntity> resources = new TreeMap<>(deployment.getResources());
+        Map<String, FileText> files = new TreeMap<>();
+        SizeCheck size = SizeCheck.ofDeployment();
+        try {
+            resources.forEach(
+                    (name, resource) -> size.addSize(name, FileKind.byName(name), resource.getBytes().length));
+            resources.forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
+            files.forEach((name, file) -> size.addContent(name, file.text()));
+        } catch (LimitExceeded excess) {
+            throw new DeploymentRefused(List.of(LimitRules.breach(excess)), List.of());
+        }
+        return files;
+    }
+
+    /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */
+    private List<String> neededBeside(Map<String, FileText> files) {
+        Map<String, FolderFileContent> given = new TreeMap<>();
+        files.forEach((name, file) -> {
+            if (FileKind.of(name, file.text()) != FileKind.OTHER) {
+                given.put(name, new FolderFileContent.DecodedText(file.text(), ""));
+            }
+        });
+        return shipped.completing(new FolderFiles(Path.of(""), given)).runbooks().stream()
+                .flatMap(found -> found.runbook().resources().keySet().stream()
+                        .filter(file -> !found.files().containsKey(file)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

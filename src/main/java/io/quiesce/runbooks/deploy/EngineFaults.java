@@ -1,0 +1,87 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.ParseException;
+import org.camunda.bpm.engine.impl.bpmn.deployer.BpmnDeployer;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the errors that the engine's own parser finds in the diagrams of a deployment. Without this class, the
+ * engine would parse the diagrams only after all rules pass. It would also stop at the first faulty file.
+ */
+final class EngineFaults {
+
+    private EngineFaults() {}
+
+    /** Returns the parser's errors, except at places where a rule has already found a breach. */
+    static List<Breach> in(DeploymentEntity deployment, Map<String, FileText> files, List<Breach> found) {
+        @Nullable ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
+        if (engine == null) {
+            return List.of();
+        }
+        BpmnParser parser = engine.getDeployers().stream()
+                .filter(BpmnDeployer.class::isInstance)
+                .map(deployer -> ((BpmnDeployer) deployer).getBpmnParser())
+                .findFirst()
+                .orElseThrow();
+        return files.entrySet().stream()
+                .filter(file -> FileKind.of(file.getKey(), file.getValue().text()) == FileKind.DIAGRAM)
+                .filter(file -> found.stream().noneMatch(breach -> isUnreadable(breach, file.getKey())))
+                .flatMap(file -> faults(
+                        parser, deployment, file.getKey(), file.getValue().text()))
+                .filter(fault -> found.stream().noneMatch(breach -> covers(breach, fault)))
+                .toList();
+    }
+
+    private static boolean isUnreadable(Breach breach, String file) {
+        return breach.rule() == Rule.UNREADABLE_FILE && breach.file().equals(file);
+    }
+
+    /** A fault that names no element counts as covered by any breach in its file. */
+    private static boolean covers(Breach breach, Breach fault) {
+        return breach.file().equals(fault.file())
+                && (fault.element().isEmpty() || breach.element().equals(fault.element()));
+    }
+
+    private static Stream<Breach> faults(BpmnParser parser, DeploymentEntity deployment, String file, String text) {
+        byte[] bytes = DiagramText.forParser(text).getBytes(StandardCharsets.UTF_8);
+        try {
+            parser.createParse()
+                    .sourceInputStream(new ByteArrayInputStream(bytes))
+                    .deployment(deployment)
+                    .name(file)
+                    .execute();
+            return Stream.empty();
+        } catch (ParseException refused) {
+            return refused.getResorceReports().stream()
+                    .flatMap(report -> report.getErrors().stream())
+                    .map(error ->
+                            fault(file, Objects.requireNonNullElse(error.getMainElementId(), ""), error.getMessage()));
+        } catch (RuntimeException refused) {
+            return Stream.of(fault(file, "", String.valueOf(refused.getMessage())));
+        }
+    }
+
+    private static Breach fault(String file, String element, String message) {
+        return new Breach(
+                file,
+                element,
+                Rule.REFUSED_BY_ENGINE,
+                "The engine cannot run it: %s.".formatted(message.strip().replaceFirst("\\.$", "")),
+                "Correct it in Camunda Modeler.");
+    }
+}

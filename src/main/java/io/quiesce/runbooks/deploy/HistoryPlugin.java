@@ -1,0 +1,102 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.runbooks.refusals.RequestRefused;
+import jakarta.ws.rs.core.Response.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.cmd.DeleteHistoricProcessInstancesCmd;
+import org.camunda.bpm.engine.impl.cmd.DeleteHistoricTaskInstanceCmd;
+import org.camunda.bpm.engine.impl.cmd.DeleteHistoricVariableInstanceCmd;
+import org.camunda.bpm.engine.impl.cmd.DeleteHistoricVariableInstancesByProcessInstanceIdCmd;
+import org.camunda.bpm.engine.impl.cmd.DeleteUserOperationLogEntryCmd;
+import org.camunda.bpm.engine.impl.cmd.HistoryCleanupCmd;
+import org.camunda.bpm.engine.impl.cmd.batch.DeleteHistoricProcessInstancesBatchCmd;
+import org.camunda.bpm.engine.impl.cmd.batch.removaltime.SetRemovalTimeToHistoricProcessInstancesCmd;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.interceptor.Command;
+import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
+import org.camunda.bpm.engine.impl.interceptor.Session;
+import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
+import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceManager;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps the engine's history in step with our evidence, because the record of a run is read from both. Nobody deletes
+ * history directly, and the engine's own clean-up is off. History that goes with a deployment or a definition is
+ * recorded in {@link DeletedHistory}.
+ */
+@Component
+final class HistoryPlugin extends AbstractProcessEnginePlugin {
+
+    private static final Set<Class<?>> DELETING_COMMANDS = Set.of(
+            DeleteHistoricProcessInstancesCmd.class,
+            DeleteHistoricProcessInstancesBatchCmd.class,
+            DeleteHistoricTaskInstanceCmd.class,
+            DeleteHistoricVariableInstanceCmd.class,
+            DeleteHistoricVariableInstancesByProcessInstanceIdCmd.class,
+            DeleteUserOperationLogEntryCmd.class,
+            HistoryCleanupCmd.class,
+            SetRemovalTimeToHistoricProcessInstancesCmd.class);
+
+    private final ObjectProvider<DeletedHistory> deleted;
+
+    HistoryPlugin(ObjectProvider<DeletedHistory> deleted) {
+        this.deleted = deleted;
+    }
+
+    @Override
+    public void preInit(ProcessEngineConfigurationImpl engine) {
+        engine.setHistoryCleanupEnabled(false);
+        engine.setCustomPostCommandInterceptorsTxRequired(
+                joined(engine.getCustomPostCommandInterceptorsTxRequired(), new RefuseDeletion()));
+        engine.setCustomSessionFactories(joined(engine.getCustomSessionFactories(), new RecordDeletion()));
+    }
+
+    private static <T> List<T> joined(@Nullable List<T> present, T added) {
+        List<T> all = new ArrayList<>(Objects.requireNonNullElse(present, List.of()));
+        all.add(added);
+        return all;
+    }
+
+    /** Quiesce's own retention runs without a login, and so passes. */
+    private static final class RefuseDeletion extends CommandInterceptor {
+        @Override
+        public <T> T execute(Command<T> command) {
+            if (DELETING_COMMANDS.contains(command.getClass())
+                    && Context.getCommandContext().getAuthenticatedUserId() != null) {
+                throw new RequestRefused(
+                        Status.FORBIDDEN,
+                        "The engine's history is part of the record of a run, and cannot be deleted on its own. To"
+                                + " remove old runs whole, set quiesce.runs.keep-for.");
+            }
+            return next.execute(command);
+        }
+    }
+
+    /** Replaces the manager through which every cascading deletion passes. */
+    private final class RecordDeletion implements SessionFactory {
+        @Override
+        public Class<?> getSessionType() {
+            return HistoricProcessInstanceManager.class;
+        }
+
+        @Override
+        public Session openSession() {
+            return new HistoricProcessInstanceManager() {
+                @Override
+                public void deleteHistoricProcessInstanceByIds(List<String> instanceIds) {
+                    String person =
+                            Objects.requireNonNullElse(getCommandContext().getAuthenticatedUserId(), "");
+                    instanceIds.forEach(id -> deleted.getObject().record(id, person));
+                    super.deleteHistoricProcessInstanceByIds(instanceIds);
+                }
+            };
+        }
+    }
+}

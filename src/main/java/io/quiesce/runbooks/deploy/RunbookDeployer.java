@@ -1,0 +1,106 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.folder.FolderRefusal;
+import io.quiesce.runbooks.folder.ProcessFiles;
+import io.quiesce.runbooks.folder.Runbook;
+import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.stereotype.Component;
+
+/**
+ * Deploys the runbooks at startup, before the web server accepts requests. Runbooks in the watched folder replace
+ * shipped ones. A runbook that breaks a rule is logged and keeps its last version. It must not hold up active runs or
+ * the other runbooks.
+ */
+@Component
+final class RunbookDeployer implements SmartLifecycle {
+
+    private final ShippedFiles shipped;
+    private final WatchedFolder watched;
+    private final RunbookDeployments deployments;
+    private final NotDeployed notDeployed;
+    private final Inventory inventory;
+    private volatile boolean started;
+
+    RunbookDeployer(
+            ShippedFiles shipped,
+            WatchedFolder watched,
+            RunbookDeployments deployments,
+            NotDeployed notDeployed,
+            Inventory inventory) {
+        this.shipped = shipped;
+        this.watched = watched;
+        this.deployments = deployments;
+        this.notDeployed = notDeployed;
+        this.inventory = inventory;
+    }
+
+    @Override
+    public void start() {
+        deployAll();
+        started = true;
+    }
+
+    @Override
+    public void stop() {
+        started = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return started;
+    }
+
+    /** Starts before the web server, which is in one of the last phases. */
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+
+    void deployAll() {
+        Set<String> inWatchedFolder = watched.runbooks();
+        RunbookFiles diagrams = shipped.readDiagrams();
+        RunbookFiles forms = shipped.readForms();
+        ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
+        List<FolderRefusal> refused = new ArrayList<>(diagrams.faults());
+        refused.addAll(forms.faults());
+        refused.addAll(processes.faults());
+        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts());
+        if (all.isEmpty() && refused.isEmpty()) {
+            throw new IllegalStateException(
+                    "there is no runbook in " + shipped.folder().toAbsolutePath());
+        }
+        List<Runbook> runbooks = all.stream().filter(this::isOfUse).toList();
+        // shipped runbooks go first, because those in the watched folder may call them
+        runbooks.stream()
+                .filter(runbook -> !inWatchedFolder.contains(runbook.id()))
+                .forEach(runbook ->
+                        settle(runbook, deployments.deploy(Door.SHIPPED, runbook, runbook.resources()), refused));
+        watched.deployAtStart();
+        runbooks.stream()
+                .filter(runbook -> inWatchedFolder.contains(runbook.id()))
+                .forEach(runbook -> settle(runbook, deployments.standBack(runbook), refused));
+        notDeployed.replace(Door.SHIPPED, refused);
+    }
+
+    /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
+    private boolean isOfUse(Runbook runbook) {
+        return runbook.stack()
+                .map(word -> inventory.clusters().stream()
+                        .anyMatch(cluster -> cluster.stack().word().equals(word)))
+                .orElse(true);
+    }
+
+    private void settle(Runbook runbook, DeploymentOutcome outcome, List<FolderRefusal> refused) {
+        if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
+            refused.add(FolderRefusal.ofRunbook(runbook.id(), shipped.folder(), refusal.why()));
+        } else if (outcome instanceof DeploymentOutcome.Later later) {
+            throw later.why();
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.runbooks.deploy.DeploymentNeed.Active;
+import io.quiesce.runbooks.deploy.DeploymentOutcome.Later;
+import io.quiesce.runbooks.deploy.DeploymentOutcome.Settled;
+import io.quiesce.runbooks.deploy.DeploymentOutcome.Undeployable;
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.folder.Runbook;
+import io.quiesce.runbooks.refusals.DeploymentRefused;
+import io.quiesce.runbooks.rules.model.DeploymentFault;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import org.camunda.bpm.engine.OptimisticLockingException;
+import org.camunda.bpm.engine.ProcessEngineException;
+import org.camunda.bpm.engine.ProcessEnginePersistenceException;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.repository.Deployment;
+import org.camunda.bpm.engine.repository.DeploymentBuilder;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.camunda.bpm.engine.repository.ProcessDefinitionQuery;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Deploys runbooks from folders. Each runbook gets one deployment with its called processes and all forms, so a run
+ * keeps the files that it started with. The same transaction stores the digests. They ensure that only one of several
+ * engines deploys, and that an unchanged folder never overrides a newer version. Thread-safe.
+ */
+@Component
+final class RunbookDeployments {
+
+    private static final Logger log = LoggerFactory.getLogger(RunbookDeployments.class);
+
+    private final RepositoryService repository;
+    private final StartForms startForms;
+    private final DeployedRunbooks storedDigests;
+    private final TransactionTemplate transaction;
+
+    RunbookDeployments(
+            RepositoryService repository,
+            StartForms startForms,
+            DeployedRunbooks storedDigests,
+            PlatformTransactionManager transactions) {
+        this.repository = repository;
+        this.startForms = startForms;
+        this.storedDigests = storedDigests;
+        this.transaction = new TransactionTemplate(transactions);
+    }
+
+    /**
+     * Deploys a runbook if {@link DeploymentNeed} says that a deployment is due.
+     *
+     * @param files those of the runbook's files that are in this door's folder
+     */
+    DeploymentOutcome deploy(Door door, Runbook runbook, Map<String, String> files) {
+        return attempt(() -> deployIfDue(door, runbook, files));
+    }
+
+    /**
+     * Deploys a shipped runbook that is also in the watched folder, unless the active version has another source. Then
+     * only its digests are stored: it takes effect once it has left that folder and its shipped files change.
+     */
+    DeploymentOutcome standBack(Runbook runbook) {
+        return attempt(() -> {
+            if (activeOrigin(Door.SHIPPED, runbook.id()) != Active.ANOTHER) {
+                return deployIfDue(Door.SHIPPED, runbook, runbook.resources());
+            }
+            storedDigests.keep(Door.SHIPPED, runbook.id(), digests(runbook.resources(), filled(runbook)));
+            return false;
+        });
+    }
+
+    /** @param deploying tells whether it has deployed anything */
+    private DeploymentOutcome attempt(BooleanSupplier deploying) {
+        try {
+            return new Settled(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
+        } catch (DeploymentRefused refused) {
+            return new Undeployable(DeploymentFault.behind(refused.breaches()).stream()
+                    .map(DeploymentFault::sentence)
+                    .toList());
+        } catch (RuntimeException failed) {
+            Optional<String> misfit = misfitMessage(failed);
+            if (misfit.isPresent()) {
+                return new Undeployable(List.of("The database cannot keep it: " + misfit.get()));
+            }
+            if (isTransient(failed)) {
+                return new Later(failed);
+            }
+            if (failed instanceof ProcessEngineException) {
+                return new Undeployable(List.of(String.valueOf(failed.getMessage())));
+            }
+            log.error("a runbook cannot be deployed by a fault of the program", failed);
+            return new Undeployable(List.of("Quiesce itself failed: %s. The log says where.".formatted(failed)));
+        }
+    }
+
+    private static boolean isTransient(RuntimeException failed) {
+        return failed instanceof OptimisticLockingException
+                || failed instanceof ProcessEnginePersistenceException
+                || failed instanceof DataAccessException
+                || failed instanceof TransactionException
+                || DatabaseTrouble.of(failed).isPresent();
+    }
+
+    /** Returns the database's message if a value does not fit its column. A retry would fail the same way. */
+    private static Optional<String> misfitMessage(Throwable failed) {
+        for (Throwable cause = failed; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException sql
+                    && String.valueOf(sql.getSQLState()).startsWith("22")) {
+                return Optional.of(
+                        String.valueOf(sql.getMessage()).lines().findFirst().orElse(""));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean deployIfDue(Door door, Runbook runbook, Map<String, String> files) {
+        Map<String, String> content = filled(runbook);
+        Digests now = digests(files, content);
+        Optional<Digests> before = storedDigests.locked(door, runbook.id());
+        DeploymentNeed need = DeploymentNeed.of(door, now, before, activeOrigin(door, runbook.id()));
+        if (need == DeploymentNeed.LEAVE) {
+            return false;
+        }
+        if (before.isEmpty()) {
+            storedDigests.keepFirst(door, runbook.id(), now);
+        } else {
+            storedDigests.keep(door, runbook.id(), now);
+        }
+        if (door == Door.SHIPPED) {
+            // if the same files return to the watched folder, they must take effect again
+            storedDigests.forget(Door.WATCHED, runbook.id());
+        }
+        createDeployment(door, runbook, content, need);
+        return true;
+    }
+
+    private void createDeployment(Door door, Runbook runbook, Map<String, String> content, DeploymentNeed need) {
+        Map<String, Deployment> hidden = foreignVersions(door, runbook);
+        DeploymentBuilder deployment =
+                repository.createDeployment().name(runbook.id()).source(door.source());
+        if (need == DeploymentNeed.DEPLOY_UNLESS_SAME) {
+            deployment.enableDuplicateFiltering(false);
+        }
+        content.forEach(deployment::addString);
+        deployment.deploy();
+        hidden.forEach(this::bringBack);
+        log.debug("runbook {} is deployed", runbook.id());
+    }
+
+    private static Digests digests(Map<String, String> files, Map<String, String> content) {
+        return new Digests(Digests.of(files), Digests.of(content));
+    }
+
+    /** Fills the inventory's lists into the forms early, so that change detection sees the files as deployed. */
+    private Map<String, String> filled(Runbook runbook) {
+        Map<String, String> filled = new TreeMap<>(runbook.resources());
+        filled.replaceAll((name, text) ->
+                FileKind.byName(name) == FileKind.FORM ? startForms.filled(text, List.of(runbook.id())) : text);
+        return filled;
+    }
+
+    private Active activeOrigin(Door door, String runbook) {
+        return activeDeployment(runbook)
+                .map(deployment -> door.source().equals(deployment.getSource()) ? Active.THIS_DOOR : Active.ANOTHER)
+                .orElse(Active.NONE);
+    }
+
+    /** The deployment of the version that people would start. */
+    private Optional<Deployment> activeDeployment(String runbook) {
+        ProcessDefinition latest = latestVersion(runbook).singleResult();
+        return Optional.ofNullable(latest).map(definition -> repository
+                .createDeploymentQuery()
+                .deploymentId(definition.getDeploymentId())
+                .singleResult());
+    }
+
+    /**
+     * Returns the called runbooks whose active version has another source. Deploying this runbook would hide those
+     * versions. Leaves out versions that were deployed together with an earlier version of this runbook.
+     */
+    private Map<String, Deployment> foreignVersions(Door door, Runbook runbook) {
+        Map<String, Deployment> others = new TreeMap<>();
+        for (String called : runbook.processes()) {
+            if (!called.equals(runbook.id())
+                    && latestVersion(called).startableInTasklist().count() > 0) {
+                activeDeployment(called)
+                        .filter(deployment -> !door.source().equals(deployment.getSource()))
+                        .filter(deployment -> !holds(deployment, runbook.id()))
+                        .ifPresent(deployment -> others.put(called, deployment));
+            }
+        }
+        return others;
+    }
+
+    /** Leaves out versions with a tenant. Earlier releases accepted them, but nobody can start them. */
+    private ProcessDefinitionQuery latestVersion(String process) {
+        return repository
+                .createProcessDefinitionQuery()
+                .processDefinitionKey(process)
+                .withoutTenantId()
+                .latestVersion();
+    }
+
+    private boolean holds(Deployment deployment, String process) {
+        ProcessDefinitionQuery versions =
+                repository.createProcessDefinitionQuery().processDefinitionKey(process);
+        return versions.deploymentId(deployment.getId()).count() > 0;
+    }
+
+    private void bringBack(String runbook, Deployment before) {
+        if (activeDeployment(runbook).map(Deployment::getId).equals(Optional.of(before.getId()))) {
+            return;
+        }
+        try {
+            repository
+                    .createDeployment()
+                    .name(before.getName())
+                    .source(before.getSource())
+                    .addDeploymentResources(before.getId())
+                    .deploy();
+        } catch (DeploymentRefused refused) {
+            throw new ProcessEngineException(
+                    "It would take the place of the version of '%s' that came with the deployment '%s', which breaks today's rules and"
+                                    .formatted(runbook, before.getName())
+                            + " cannot be kept in its place. Deploy that one anew first. "
+                            + refused.getMessage(),
+                    refused);
+        }
+    }
+}

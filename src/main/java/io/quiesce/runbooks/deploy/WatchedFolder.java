@@ -1,0 +1,156 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.FolderRefusal;
+import io.quiesce.runbooks.folder.FolderRunbook;
+import io.quiesce.runbooks.folder.FolderRunbooks;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Deploys the runbooks that are put into a folder while the application runs. Polls the file contents every few
+ * seconds, and acts only when two polls agree, because a copy may still be in progress. A refused runbook is tried
+ * again when something in the folder changes. Thread-safe.
+ */
+@Component
+final class WatchedFolder {
+
+    private static final Logger log = LoggerFactory.getLogger(WatchedFolder.class);
+
+    private final Optional<Path> folder;
+    private final ShippedFiles shipped;
+    private final RunbookDeployments deployments;
+    private final NotDeployed notDeployed;
+
+    /** The file digests of the last poll; empty before the first poll. */
+    private Optional<Map<String, String>> lastPoll = Optional.empty();
+
+    /** The file digests when the folder was last processed completely. */
+    private Map<String, String> dealtWith = Map.of();
+
+    /** The runbooks that need no further deployment, each with the digest of its files. */
+    private Map<String, String> settled = Map.of();
+
+    private List<FolderRefusal> refused = List.of();
+
+    /**
+     * Watches a folder, or none if its name is empty.
+     *
+     * @throws FolderUnusable if it is not there or cannot be read
+     */
+    WatchedFolder(
+            @Value("${quiesce.runbooks:}") String folder,
+            ShippedFiles shipped,
+            RunbookDeployments deployments,
+            NotDeployed notDeployed) {
+        this.folder = folder.isBlank() ? Optional.empty() : Optional.of(FolderFiles.require(folder));
+        this.shipped = shipped;
+        this.deployments = deployments;
+        this.notDeployed = notDeployed;
+    }
+
+    /** Returns the ids of the runbooks in the folder, whether they can be deployed or not. */
+    synchronized Set<String> runbooks() {
+        return read().stream()
+                .flatMap(files -> shipped.completing(files).runbooks().stream())
+                .map(candidate -> candidate.runbook().id())
+                .collect(Collectors.toSet());
+    }
+
+    /** Reads the folder for the first time, and deploys without waiting for a second poll. */
+    synchronized void deployAtStart() {
+        read().ifPresent(files -> {
+            lastPoll = Optional.of(files.digests());
+            FolderRunbooks found = dealWith(files);
+            if (found.runbooks().isEmpty()) {
+                log.warn(
+                        "There is no runbook (*.bpmn) in {} yet, nor in processes below it. It is watched.",
+                        files.folder());
+            }
+        });
+    }
+
+    @Scheduled(fixedDelayString = "${quiesce.runbooks-every:PT3S}")
+    synchronized void look() {
+        if (lastPoll.isEmpty()) {
+            return;
+        }
+        read().ifPresent(files -> {
+            Map<String, String> now = files.digests();
+            boolean unchanged = lastPoll.filter(now::equals).isPresent();
+            lastPoll = Optional.of(now);
+            if (unchanged && !now.equals(dealtWith)) {
+                dealWith(files);
+            }
+        });
+    }
+
+    private Optional<FolderFiles> read() {
+        if (folder.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            FolderFiles files = FolderFiles.in(folder.get());
+            notDeployed.replace(Door.WATCHED, refused);
+            return Optional.of(files);
+        } catch (IOException away) {
+            List<FolderRefusal> all = new ArrayList<>(refused);
+            all.add(new FolderRefusal(
+                    "The folder %s (quiesce.runbooks) cannot be read".formatted(folder.get()),
+                    List.of(away + ". What is deployed stays as it is; it is looked for again every few seconds.")));
+            notDeployed.replace(Door.WATCHED, all);
+            return Optional.empty();
+        }
+    }
+
+    private FolderRunbooks dealWith(FolderFiles files) {
+        FolderRunbooks found = shipped.completing(files);
+        Map<String, String> nowSettled = new TreeMap<>();
+        List<FolderRefusal> nowRefused = new ArrayList<>(found.faults());
+        boolean complete = true;
+        for (FolderRunbook candidate : found.runbooks()) {
+            String id = candidate.runbook().id();
+            DeploymentOutcome outcome = deployUnlessSettled(candidate, files.folder());
+            if (outcome instanceof DeploymentOutcome.Settled) {
+                nowSettled.put(id, Digests.of(candidate.files()));
+            } else if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
+                nowRefused.add(FolderRefusal.ofRunbook(id, files.folder(), refusal.why()));
+            } else if (outcome instanceof DeploymentOutcome.Later later) {
+                complete = false;
+                log.debug("the runbook {} is tried again at the next look", id, later.why());
+            }
+        }
+        settled = nowSettled;
+        refused = nowRefused;
+        notDeployed.replace(Door.WATCHED, refused);
+        if (complete) {
+            dealtWith = files.digests();
+        }
+        return found;
+    }
+
+    private DeploymentOutcome deployUnlessSettled(FolderRunbook candidate, Path place) {
+        String id = candidate.runbook().id();
+        if (Digests.of(candidate.files()).equals(settled.get(id))) {
+            return new DeploymentOutcome.Settled(false);
+        }
+        DeploymentOutcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
+        if (outcome instanceof DeploymentOutcome.Settled done && done.deployed()) {
+            log.info("the runbook {} in {} is deployed", id, place);
+        }
+        return outcome;
+    }
+}

@@ -1,0 +1,165 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.plan.Canonical;
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.SizeCheck;
+import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A snapshot of the diagrams and forms in a folder.
+ *
+ * @param contents the files, by their paths within the folder
+ */
+public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) {
+
+    private static final List<String> PLACES = List.of("", "processes", "forms");
+
+    /** The number of bytes within which the first element of a diagram must begin. */
+    private static final int BEGINNING = 8192;
+
+    public FolderFiles {
+        contents = new TreeMap<>(contents);
+    }
+
+    /**
+     * Returns the absolute path of the folder to watch.
+     *
+     * @throws FolderUnusable if the name is not that of a readable folder
+     */
+    public static Path require(String name) {
+        try {
+            Path folder = Path.of(name).toAbsolutePath().normalize();
+            Files.newDirectoryStream(folder).close();
+            return folder;
+        } catch (NoSuchFileException missing) {
+            throw new FolderUnusable(name, "there is none");
+        } catch (NotDirectoryException file) {
+            throw new FolderUnusable(name, "it is a file");
+        } catch (InvalidPathException letters) {
+            throw new FolderUnusable(name, "the locale has no such letters; start Quiesce with LC_ALL=C.UTF-8");
+        } catch (IOException unreadable) {
+            throw new FolderUnusable(name, "it cannot be read, " + unreadable);
+        }
+    }
+
+    /**
+     * Reads the watched folder and its subfolders {@code processes} and {@code forms}.
+     *
+     * @throws IOException if one of these folders cannot be read
+     */
+    public static FolderFiles in(Path folder) throws IOException {
+        Map<String, FolderFileContent> contents = new TreeMap<>();
+        SizeCheck total = SizeCheck.ofFolder();
+        for (String name : PLACES) {
+            Path place = folder.resolve(name);
+            if (name.isEmpty() || Files.isDirectory(place)) {
+                String prefix = name.isEmpty() ? "" : name + "/";
+                directlyIn(place, total).contents().forEach((file, content) -> contents.put(prefix + file, content));
+            }
+        }
+        return new FolderFiles(folder, contents);
+    }
+
+    /**
+     * Reads a folder without its subfolders.
+     *
+     * @throws IOException if the folder itself cannot be read
+     */
+    static FolderFiles directlyIn(Path folder) throws IOException {
+        return directlyIn(folder, SizeCheck.ofFolder());
+    }
+
+    private static FolderFiles directlyIn(Path folder, SizeCheck total) throws IOException {
+        Map<String, FolderFileContent> contents = new TreeMap<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder)) {
+            for (Path file : entries) {
+                String name = FileNames.of(file);
+                if (!FileNames.isHiddenOrCopy(name) && !Files.isDirectory(file)) {
+                    read(file, name).ifPresent(content -> {
+                        if (content instanceof DecodedText text) {
+                            total.addSize(name, FileKind.OTHER, text.text().length());
+                            total.addContent(name, text.text());
+                        }
+                        contents.put(name, content);
+                    });
+                }
+            }
+        } catch (DirectoryIteratorException broken) {
+            throw broken.getCause();
+        } catch (LimitExceeded excess) {
+            throw new IOException("%s: %s".formatted(excess.file(), excess.getMessage()), excess);
+        }
+        return new FolderFiles(folder, contents);
+    }
+
+    /** Returns empty if the file is neither a diagram nor a form, or has been deleted meanwhile. */
+    private static Optional<FolderFileContent> read(Path file, String name) {
+        boolean isNamedSo = FileKind.byName(name) != FileKind.OTHER;
+        try {
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                // opening a named pipe would block until it has a writer
+                return isNamedSo ? unusable("It is no ordinary file. Put a copy of the file there.") : Optional.empty();
+            }
+            if (!isNamedSo && FileKind.of(name, beginning(file)) == FileKind.OTHER) {
+                return Optional.empty();
+            }
+            SizeCheck size = SizeCheck.ofDeployment();
+            size.addSize(name, isNamedSo ? FileKind.byName(name) : FileKind.DIAGRAM, Files.size(file));
+            FolderFileContent content = content(Files.readAllBytes(file));
+            if (content instanceof DecodedText text) {
+                size.addContent(name, text.text());
+            }
+            return Optional.of(content);
+        } catch (LimitExceeded excess) {
+            return unusable(excess.getMessage() + " " + LimitExceeded.REMEDY);
+        } catch (IOException unreadable) {
+            return isNamedSo && Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+                    ? unusable(
+                            "It cannot be read: %s. Let the user that Quiesce runs as read it.".formatted(unreadable))
+                    : Optional.empty();
+        }
+    }
+
+    private static String beginning(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return FileText.of(in.readNBytes(BEGINNING)).text();
+        }
+    }
+
+    private static Optional<FolderFileContent> unusable(String why) {
+        return Optional.of(new Unusable(why, ""));
+    }
+
+    private static FolderFileContent content(byte[] bytes) {
+        String digest = new Canonical(new String(bytes, StandardCharsets.ISO_8859_1)).sha256();
+        FileText read = FileText.of(bytes);
+        return read.fault()
+                .<FolderFileContent>map(fault -> new Unusable(fault.problem() + " " + fault.remedy(), digest))
+                .orElseGet(() -> new DecodedText(read.text(), digest));
+    }
+
+    /** Returns the digest of each file by its path, to detect changes. */
+    public Map<String, String> digests() {
+        return contents.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
+                .digest()));
+    }
+}

@@ -1,0 +1,122 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The runbooks in the watched folder, completed with the shipped files that they need. A file in the folder replaces a
+ * shipped file with the same name, process id or form id. Pure.
+ *
+ * @param faults files that no runbook can be deployed with
+ */
+public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> faults) {
+
+    public FolderRunbooks {
+        runbooks = List.copyOf(runbooks);
+        faults = List.copyOf(faults);
+    }
+
+    /** Finds the runbooks in a folder, given the shipped diagrams and forms by file name. */
+    static FolderRunbooks of(FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms) {
+        return new FolderMerge(folder).runbooks(diagrams, forms);
+    }
+
+    /** Merges the folder's files with the shipped files. */
+    private static final class FolderMerge {
+
+        private final Path folder;
+        private final Set<String> names = new TreeSet<>();
+        private final Set<String> ids = new HashSet<>();
+        private final Map<String, String> usable = new TreeMap<>();
+        private final List<FolderRefusal> faults = new ArrayList<>();
+
+        FolderMerge(FolderFiles files) {
+            this.folder = files.folder();
+            Map<String, List<Map.Entry<String, FolderFileContent>>> byName = files.contents().entrySet().stream()
+                    .collect(Collectors.groupingBy(
+                            file -> FileNames.last(file.getKey()), TreeMap::new, Collectors.toList()));
+            names.addAll(byName.keySet());
+            byName.forEach((name, same) -> {
+                if (same.size() > 1) {
+                    String places = same.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "));
+                    fault(name, "It lies there more than once: %s. Leave only one.".formatted(places));
+                } else if (same.get(0).getValue() instanceof Unusable unusable) {
+                    fault(same.get(0).getKey(), unusable.why());
+                } else if (same.get(0).getValue() instanceof DecodedText text) {
+                    usable.put(name, text.text());
+                }
+            });
+            leaveOutCopies();
+        }
+
+        private void fault(String file, String why) {
+            faults.add(FolderRefusal.ofFile(file, folder, why));
+        }
+
+        private void leaveOutCopies() {
+            Map<String, String> diagrams = new TreeMap<>(usable);
+            diagrams.keySet().removeIf(name -> !isDiagram(name));
+            ProcessFiles files = ProcessFiles.among(diagrams, folder);
+            ids.addAll(files.processes());
+            usable.keySet()
+                    .removeIf(name -> isDiagram(name) && !files.diagrams().containsKey(name));
+            faults.addAll(files.faults());
+        }
+
+        /** {@link FolderFiles} holds only diagrams and forms, so any file that is not a form is a diagram. */
+        private static boolean isDiagram(String name) {
+            return FileKind.byName(name) != FileKind.FORM;
+        }
+
+        FolderRunbooks runbooks(Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
+            Map<String, String> diagrams = new TreeMap<>(shippedDiagrams);
+            Map<String, String> forms = new TreeMap<>(shippedForms);
+            diagrams.keySet().removeAll(names);
+            diagrams.values().removeIf(xml -> Runbook.idIn(xml).stream().anyMatch(ids::contains));
+            Set<String> formsHere = usable.entrySet().stream()
+                    .filter(file -> !isDiagram(file.getKey()))
+                    .map(file -> Runbook.formIn(file.getKey(), file.getValue()))
+                    .collect(Collectors.toSet());
+            forms.keySet().removeAll(names);
+            forms.entrySet().removeIf(form -> formsHere.contains(Runbook.formIn(form.getKey(), form.getValue())));
+            usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
+            List<FolderRunbook> found = Runbook.among(diagrams, forms).stream()
+                    // a runbook with an unreadable diagram has its file name as its id
+                    .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
+                    .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))
+                    .toList();
+            reportUnused(found, shippedDiagrams, shippedForms);
+            return new FolderRunbooks(found, faults);
+        }
+
+        private void reportUnused(
+                List<FolderRunbook> found, Map<String, String> shippedDiagrams, Map<String, String> shippedForms) {
+            Map<String, String> unused = new TreeMap<>(usable);
+            found.forEach(one -> one.files().keySet().forEach(resource -> unused.remove(FileNames.last(resource))));
+            // people copy whole folders, so don't report unused files that equal the shipped ones
+            unused.entrySet().removeAll(shippedDiagrams.entrySet());
+            unused.entrySet().removeAll(shippedForms.entrySet());
+            unused.keySet()
+                    .forEach(name -> fault(
+                            name,
+                            "No runbook in the folder uses it, and one uses only what is deployed with it."
+                                    + " Put the runbook that uses it beside it."));
+        }
+
+        private Map<String, String> ofFolder(Runbook runbook) {
+            return runbook.resources().entrySet().stream()
+                    .filter(resource -> usable.containsKey(FileNames.last(resource.getKey())))
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        }
+    }
+}

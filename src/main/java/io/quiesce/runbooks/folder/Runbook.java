@@ -1,0 +1,129 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.basics.Json;
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.ExtensionProperty;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.xml.ModelInstance;
+
+/**
+ * One runbook with all files that must be deployed together: its diagram, the called processes, and their forms.
+ *
+ * @param id the process id
+ * @param processes the ids of its own process and of those that it calls, directly or through others
+ * @param resources file contents by resource name, such as {@code processes/x.bpmn}
+ * @param stack the only stack that the runbook is for; empty if its diagram names none
+ */
+public record Runbook(String id, Set<String> processes, Map<String, String> resources, Optional<String> stack) {
+
+    private record ParsedDiagram(String file, String xml, Process process) {}
+
+    /**
+     * Finds the runbooks, which are the processes that people may start. A called runbook is sorted after its callers.
+     * Each deployment creates a new version of every process in it, and people must start the version from the
+     * runbook's own deployment. Missing files are left out, and an unreadable diagram counts as a runbook. The
+     * deployment check reports both faults.
+     *
+     * @param diagrams the XML of each diagram, by file name
+     * @param forms the JSON of each form, by file name
+     */
+    public static List<Runbook> among(Map<String, String> diagrams, Map<String, String> forms) {
+        Map<String, ParsedDiagram> byProcess = new TreeMap<>();
+        List<Runbook> runbooks = new ArrayList<>();
+        diagrams.forEach((file, xml) -> {
+            // a process without an id is a fault, which the check names
+            Optional<Process> process = processIn(xml).filter(found -> found.getId() != null);
+            if (process.isPresent()) {
+                byProcess.put(process.get().getId(), new ParsedDiagram(file, xml, process.get()));
+            } else {
+                runbooks.add(new Runbook(file, Set.of(), Map.of("processes/" + file, xml), Optional.empty()));
+            }
+        });
+        Map<String, Map.Entry<String, String>> formFiles = new TreeMap<>();
+        forms.forEach((file, text) -> formFiles.put(formIn(file, text), Map.entry(file, text)));
+        for (ParsedDiagram diagram : byProcess.values()) {
+            if (diagram.process().isCamundaStartableInTasklist()) {
+                runbooks.add(gather(diagram.process(), byProcess, formFiles));
+            }
+        }
+        runbooks.sort(Comparator.comparing((Runbook runbook) -> callers(runbook.id(), runbooks)));
+        return runbooks;
+    }
+
+    /** Returns the id of the diagram's process; empty if the diagram cannot be read. */
+    static Optional<String> idIn(String xml) {
+        return processIn(xml).map(Process::getId);
+    }
+
+    /** Returns the id by which diagrams refer to a form. Falls back to the file's base name if it is unreadable. */
+    static String formIn(String file, String text) {
+        String byName = file.replaceFirst("(?i)\\.form$", "");
+        return Json.parse(text).map(form -> form.path("id").asText(byName)).orElse(byName);
+    }
+
+    /** Returns the diagram's process. Skips pools that are only illustrations, which are marked as not executable. */
+    private static Optional<Process> processIn(String xml) {
+        try {
+            return DiagramText.read(xml).getModelElementsByType(Process.class).stream()
+                    .filter(process -> !"false".equals(process.getAttributeValue("isExecutable")))
+                    .findFirst();
+        } catch (RuntimeException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static long callers(String id, List<Runbook> runbooks) {
+        return runbooks.stream()
+                .filter(other -> !other.id().equals(id))
+                .filter(other -> other.processes().contains(id))
+                .count();
+    }
+
+    /** @param formFiles the file name and the text of each form, by its id */
+    private static Runbook gather(
+            Process root, Map<String, ParsedDiagram> byProcess, Map<String, Map.Entry<String, String>> formFiles) {
+        Map<String, String> resources = new TreeMap<>();
+        Set<String> processes = new TreeSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(root.getId()));
+        while (!open.isEmpty()) {
+            String id = open.pop();
+            ParsedDiagram diagram = byProcess.get(id);
+            if (processes.add(id) && diagram != null) {
+                ModelInstance model = diagram.process().getModelInstance();
+                resources.put("processes/" + diagram.file(), diagram.xml());
+                formsOf(model)
+                        .map(formFiles::get)
+                        .filter(Objects::nonNull)
+                        .forEach(form -> resources.put("forms/" + form.getKey(), form.getValue()));
+                model.getModelElementsByType(CallActivity.class).stream()
+                        .map(CallActivity::getCalledElement)
+                        .filter(Objects::nonNull)
+                        .forEach(open::push);
+            }
+        }
+        return new Runbook(
+                root.getId(), Set.copyOf(processes), Map.copyOf(resources), ExtensionProperty.filled(root, "stack"));
+    }
+
+    private static Stream<String> formsOf(ModelInstance model) {
+        return Stream.concat(
+                        model.getModelElementsByType(StartEvent.class).stream().map(StartEvent::getCamundaFormRef),
+                        model.getModelElementsByType(UserTask.class).stream().map(UserTask::getCamundaFormRef))
+                .filter(Objects::nonNull);
+    }
+}

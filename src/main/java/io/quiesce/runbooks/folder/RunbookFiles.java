@@ -1,0 +1,75 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+
+/**
+ * The diagrams or the forms that come with Quiesce. A folder beside the application overrides the files in the jar, so
+ * that an editor's change takes effect.
+ *
+ * @param texts the contents, by file name
+ * @param faults the unreadable files; they do not block the deployment of the others
+ */
+public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults) {
+
+    public RunbookFiles {
+        texts = Map.copyOf(texts);
+        faults = List.copyOf(faults);
+    }
+
+    /** Reads all files of one kind from the folder, or from the jar's folder {@code name} if it is missing. */
+    static RunbookFiles in(Path folder, String name, FileKind kind) {
+        try {
+            return Files.isDirectory(folder) ? inFolder(folder, kind) : inJar(name, kind);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the folder " + folder + " cannot be read", e);
+        }
+    }
+
+    /** Reads the diagrams in the jar, whatever folder overrides them. */
+    public static RunbookFiles diagramsInJar() {
+        try {
+            return inJar("processes", FileKind.DIAGRAM);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the diagrams in the jar cannot be read", e);
+        }
+    }
+
+    private static RunbookFiles inFolder(Path folder, FileKind kind) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        List<FolderRefusal> faults = new ArrayList<>();
+        FolderFiles.directlyIn(folder).contents().forEach((file, content) -> {
+            if (content instanceof DecodedText text && FileKind.of(file, text.text()) == kind) {
+                texts.put(file, text.text());
+            } else if (content instanceof Unusable unusable && FileKind.byName(file) == kind) {
+                faults.add(FolderRefusal.ofFile(file, folder, unusable.why()));
+            }
+        });
+        return new RunbookFiles(texts, faults);
+    }
+
+    private static RunbookFiles inJar(String name, FileKind kind) throws IOException {
+        String ending = kind == FileKind.DIAGRAM ? ".bpmn" : ".form";
+        Map<String, String> texts = new TreeMap<>();
+        for (Resource resource :
+                new PathMatchingResourcePatternResolver().getResources("classpath*:/" + name + "/*" + ending)) {
+            String file = resource.getFilename();
+            if (file != null) {
+                texts.put(file, resource.getContentAsString(StandardCharsets.UTF_8));
+            }
+        }
+        return new RunbookFiles(texts, List.of());
+    }
+}

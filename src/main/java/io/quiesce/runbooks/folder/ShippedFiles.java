@@ -1,0 +1,37 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.runbooks.files.FileKind;
+import java.nio.file.Path;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.stereotype.Component;
+
+/** Reads the diagrams and forms that come with Quiesce, or the folders that replace them. Caches nothing. */
+@Component
+public final class ShippedFiles {
+
+    private final Path processes;
+    private final Path forms;
+
+    public ShippedFiles(
+            @Value("${quiesce.processes:processes}") Path processes, @Value("${quiesce.forms:forms}") Path forms) {
+        this.processes = processes;
+        this.forms = forms;
+    }
+
+    public Path folder() {
+        return processes;
+    }
+
+    /** Returns the runbooks of a folder, completed with the shipped files that they need. */
+    public FolderRunbooks completing(FolderFiles folder) {
+        return FolderRunbooks.of(folder, readDiagrams().texts(), readForms().texts());
+    }
+
+    public RunbookFiles readDiagrams() {
+        return RunbookFiles.in(processes, "processes", FileKind.DIAGRAM);
+    }
+
+    public RunbookFiles readForms() {
+        return RunbookFiles.in(forms, "forms", FileKind.FORM);
+    }
+}

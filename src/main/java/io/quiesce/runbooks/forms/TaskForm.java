@@ -1,0 +1,137 @@
+package io.quiesce.runbooks.forms;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.quiesce.basics.Json;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.camunda.bpm.engine.delegate.Expression;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+
+/** The JSON of a task's form, as it was deployed with the task's diagram. */
+public record TaskForm(String text) {
+
+    private static final String PATH = "\\s*([A-Za-z_]\\w*(?:\\.[A-Za-z_]\\w*)*)\\s*";
+    private static final Pattern ONLY_PATH = Pattern.compile("=" + PATH);
+    private static final Pattern INSERTED_PATH = Pattern.compile("\\{\\{" + PATH + "}}");
+
+    /** Matches {@code if cost = null then "unknown" else cost}, which prints the value whenever there is one. */
+    private static final Pattern WITH_FALLBACK = Pattern.compile("if (\\S+) = null then \"[^\"]*\" else \\1\\b");
+
+    /** Matches from the first block of a text, such as {@code {{#if …}}}, to the end of the last one. */
+    private static final Pattern BLOCKS = Pattern.compile("\\{\\{\\s*#.*\\{\\{\\s*/", Pattern.DOTALL);
+
+    /** Empty if the task has no form of its own. */
+    public static Optional<TaskForm> of(TaskEntity task) {
+        Expression key = task.getTaskDefinition().getCamundaFormDefinitionKey();
+        if (key == null) {
+            return Optional.empty();
+        }
+        CommandContext context = Context.getCommandContext();
+        return Optional.ofNullable(context.getCamundaFormDefinitionManager()
+                        .findDefinitionByDeploymentAndKey(
+                                task.getProcessDefinition().getDeploymentId(), key.getExpressionText()))
+                .map(form -> context.getResourceManager()
+                        .findResourceByDeploymentIdAndResourceName(form.getDeploymentId(), form.getResourceName()))
+                .map(resource -> new TaskForm(new String(resource.getBytes(), StandardCharsets.UTF_8)));
+    }
+
+    public boolean mentions(String variable) {
+        return Pattern.compile("\\b" + variable + "\\b").matcher(text).find();
+    }
+
+    /** The variables that the form sends when a person submits it. */
+    public Set<String> fields() {
+        Set<String> fields = new TreeSet<>();
+        for (JsonNode component : components(any -> true)) {
+            // a field with a path, such as ticket.number, sends the variable ticket
+            fields.add(variableOf(component.path("key").asText()));
+            fields.add(variableOf(component.path("path").asText()));
+        }
+        fields.remove("");
+        return fields;
+    }
+
+    public static String variableOf(String path) {
+        return path.split("\\.", 2)[0];
+    }
+
+    /**
+     * Returns the form's tables, each with the path of its {@code rows}, such as {@code planView.steps}, and its {@code
+     * columns}. A table whose rows are calculated is left out.
+     */
+    public ArrayNode tables() {
+        ArrayNode tables = Json.array();
+        for (JsonNode component : components(any -> true)) {
+            rowsPath(component)
+                    .ifPresent(rows -> tables.addObject().put("rows", rows).set("columns", component.get("columns")));
+        }
+        return tables;
+    }
+
+    /** Returns the paths, such as {@code ticket.number}, that the form's texts always print unchanged. */
+    public Set<String> printedPaths() {
+        Set<String> paths = new TreeSet<>();
+        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+            for (String property : List.of("text", "content", "label", "description")) {
+                String template =
+                        BLOCKS.matcher(component.path(property).asText()).replaceAll("");
+                template = WITH_FALLBACK.matcher(template).replaceAll("$1");
+                Matcher whole = ONLY_PATH.matcher(template);
+                if (whole.matches()) {
+                    paths.add(whole.group(1));
+                } else if (!template.startsWith("=")) {
+                    INSERTED_PATH.matcher(template).results().forEach(insert -> paths.add(insert.group(1)));
+                }
+            }
+        }
+        return paths;
+    }
+
+    /** Returns the column keys of the tables that are always visible, by the path of their rows. */
+    public Map<String, Set<String>> printedColumns() {
+        Map<String, Set<String>> columns = new TreeMap<>();
+        for (JsonNode component : components(TaskForm::isAlwaysVisible)) {
+            rowsPath(component).ifPresent(rows -> columns.computeIfAbsent(rows, any -> new TreeSet<>())
+                    .addAll(component.path("columns").findValuesAsText("key")));
+        }
+        return columns;
+    }
+
+    private static boolean isAlwaysVisible(JsonNode component) {
+        return component.at("/conditional/hide").asText().isEmpty()
+                && !component.at("/properties/quiesce").asText().equals("tasklist");
+    }
+
+    private static Optional<String> rowsPath(JsonNode component) {
+        Matcher rows = ONLY_PATH.matcher(component.path("dataSource").asText());
+        boolean isTable = component.path("type").asText().equals("table")
+                && component.path("columns").isArray();
+        return isTable && rows.matches() ? Optional.of(rows.group(1)) : Optional.empty();
+    }
+
+    /** Flattens the groups. A group that is not wanted is left out with all that it holds. */
+    private List<JsonNode> components(Predicate<JsonNode> wanted) {
+        List<JsonNode> components = new ArrayList<>();
+        collect(Json.readTree("a deployed form", text), wanted, components);
+        return components;
+    }
+
+    private static void collect(JsonNode component, Predicate<JsonNode> wanted, List<JsonNode> components) {
+        if (wanted.test(component)) {
+            components.add(component);
+            component.path("components").forEach(inner -> collect(inner, wanted, components));
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.execution.StepBehavior;
+import io.quiesce.transcript.decisions.Question;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which question a user task asks: the one that it declares, or else what {@link UndeclaredQuestion} finds. */
+public final class AskedQuestion {
+
+    private static final String FORM = "quiesceForm";
+    private static final String CHOICES = "quiesceChoices";
+
+    private AskedQuestion() {}
+
+    /** Stores the form's id and the choices as properties of the parsed activity. */
+    public static void keep(ActivityImpl activity, @Nullable String form, Choices choices) {
+        activity.setProperty(FORM, Objects.toString(form, ""));
+        activity.setProperty(CHOICES, choices);
+    }
+
+    /** Returns the choices of an open task; empty if its diagram names none. */
+    static Optional<Choices> choices(TaskEntity task) {
+        return activity(task).flatMap(AskedQuestion::choices);
+    }
+
+    static Question of(TaskEntity task) {
+        return activity(task).flatMap(AskedQuestion::of).orElse(Question.CUSTOM);
+    }
+
+    /** Returns the id under which the record and the API list the task's question. */
+    static String id(TaskEntity task) {
+        return of(task).idAt(Objects.toString(task.getTaskDefinitionKey(), ""));
+    }
+
+    private static Optional<Question> of(ActivityImpl activity) {
+        return choices(activity).map(choices -> choices.declared().orElseGet(() -> guess(activity, choices)));
+    }
+
+    private static Question guess(ActivityImpl activity, Choices choices) {
+        List<ActivityImpl> diagram = activities(activity.getProcessDefinition()).toList();
+        boolean declaresOthers = diagram.stream()
+                .anyMatch(other -> choices(other).flatMap(Choices::declared).isPresent());
+        return new UndeclaredQuestion(
+                        activity.getId(), (String) activity.getProperty(FORM), Set.copyOf(choices.allowed()))
+                .guess(!declaresOthers, bean -> diagram.stream()
+                        .anyMatch(other -> other.getActivityBehavior() instanceof StepBehavior step
+                                && step.bean().equals(bean)));
+    }
+
+    private static Stream<ActivityImpl> activities(ScopeImpl scope) {
+        return scope.getActivities().stream().flatMap(inner -> Stream.concat(Stream.of(inner), activities(inner)));
+    }
+
+    private static Optional<Choices> choices(ActivityImpl activity) {
+        return Optional.ofNullable((Choices) activity.getProperty(CHOICES));
+    }
+
+    private static Optional<ActivityImpl> activity(TaskEntity task) {
+        return Optional.ofNullable(task.getTaskDefinitionKey())
+                .map(id -> task.getProcessDefinition().findActivity(id));
+    }
+}

@@ -1,0 +1,225 @@
+package io.quiesce.runbooks.questions;
+
+import static io.quiesce.runbooks.questions.KeptForce.FORCE;
+import static io.quiesce.transcript.decisions.Question.APPROVE_PLAN;
+import static io.quiesce.transcript.decisions.Question.CONFIRM_FORCE;
+import static io.quiesce.transcript.decisions.Question.RESOLVE_FAILURE;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.basics.Json;
+import io.quiesce.execution.GivenByCall;
+import io.quiesce.execution.Work;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.runbooks.questions.DecisionScopes.Covered;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.ForceToConfirm;
+import io.quiesce.transcript.decisions.ForcefulDecision;
+import io.quiesce.transcript.decisions.Question;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.camunda.spin.plugin.variable.SpinValues;
+import org.springframework.stereotype.Component;
+
+/**
+ * Checks a person's answer at a user task and records the decision. The record includes the variables that the task's
+ * form showed at that moment.
+ */
+@Component
+public final class DecisionCheck {
+
+    private static final String RETRY_ONCE_MENDED = "retryOnceMended";
+
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final DecisionScopes scopes;
+    private final ForceToConfirm toConfirm;
+    private final KeptForce keptForce;
+    private final PlanAtApproval plan;
+    private final Leases leases;
+    private final List<DecisionRule> rules;
+    private final Work work;
+
+    DecisionCheck(
+            Transcript transcript,
+            Decisions decisions,
+            DecisionScopes scopes,
+            ForceToConfirm toConfirm,
+            KeptForce keptForce,
+            PlanAtApproval plan,
+            Leases leases,
+            List<DecisionRule> rules,
+            Work work) {
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.scopes = scopes;
+        this.toConfirm = toConfirm;
+        this.keptForce = keptForce;
+        this.plan = plan;
+        this.leases = leases;
+        this.rules = List.copyOf(rules);
+        this.work = work;
+    }
+
+    public void answered(TaskEntity task, Choices choices) {
+        String rootId = TaskRun.of(task);
+        try {
+            checkAndRecord(rootId, task, choices, Respondent.current(task.getProcessEngineServices()));
+        } catch (DecisionRefused refused) {
+            throw refused.in(rootId);
+        }
+    }
+
+    private void checkAndRecord(String rootId, TaskEntity task, Choices choices, Respondent person) {
+        String choice = Objects.toString(task.getVariable("decision"), "");
+        String comment = Objects.toString(task.getVariable("comment"), "").strip();
+        choices.refusal(task.getName(), choice, comment).ifPresent(DecisionCheck::refuse);
+        Question question = question(task);
+        if (question == CONFIRM_FORCE) {
+            checkSecondPerson(rootId, task, choice, person);
+        }
+        Optional<Covered> force =
+                choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
+        DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
+        askRules(rootId, task, choice, scope, person);
+
+        String shown = shownValues(task).toString();
+        if (question == CONFIRM_FORCE) {
+            toConfirm.close(
+                    rootId,
+                    task.getId(),
+                    choice.equals(SecondPerson.CONFIRM) ? Optional.of(person.name()) : Optional.empty());
+        }
+        Optional<String> request = force.map(covered -> forceRequest(task, choices, covered)
+                .put("askedBy", person.name())
+                .put("choice", choice)
+                .put("comment", comment)
+                .toString());
+        request.ifPresent(text -> task.getExecution()
+                .getProcessInstance()
+                .setVariable(FORCE, SpinValues.jsonValue(text).create()));
+        AnsweredTask answered = new AnsweredTask(
+                rootId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
+        decisions.record(new Answer(answered, person.name(), choice, comment, shown, scope, request));
+    }
+
+    private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
+        SecondPerson second = new SecondPerson(
+                task.getName(), toConfirm.at(rootId, task.getId()).map(ForcefulDecision::person));
+        second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
+        if (second.isWhoAsked(person.name())) {
+            transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
+        }
+    }
+
+    private static void refuse(String sentence) {
+        throw new DecisionRefused(sentence);
+    }
+
+    private void askRules(String rootId, TaskEntity task, String choice, DecisionScope scope, Respondent person) {
+        Question question = question(task);
+        Optional<Lease> lease = leases.ofRunIfAny(rootId);
+        SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
+        String runbook = lease.map(Lease::runbook).orElse("");
+        for (DecisionRule rule : rules) {
+            if (rule.isFor(question, runbook)) {
+                Optional<String> why = rule.needsSecondPerson(rootId, choice);
+                Optional<String> refusal = second.refusal(choice, person.name(), person.groups());
+                if (why.isPresent() && refusal.isPresent()) {
+                    throw new DecisionRefused(why.get() + " " + refusal.get());
+                }
+                rule.check(rootId, choice, scope);
+                rule.answered(rootId, choice, person.name());
+            }
+        }
+    }
+
+    /**
+     * Offers <i>Confirm force</i> also to the person who asked for force, who can withdraw the request there. For a
+     * failure that may be temporary, starts background work that checks whether it has passed.
+     */
+    public void opened(TaskEntity task) {
+        // the variable may still hold a failure that is fixed, while the task asks about something else
+        if (question(task) == RESOLVE_FAILURE && DecisionScopes.showsFailure(task)) {
+            JsonNode failure = ShownValues.variable(task, "failure");
+            if (!failure.path("silent").isEmpty() || !failure.path("notDown").isEmpty()) {
+                Map<String, String> inputs = Map.of("task", task.getId(), "failure", failure.toString());
+                work.beginBeside(task.getExecution(), RETRY_ONCE_MENDED, inputs);
+            }
+        }
+        if (question(task) == CONFIRM_FORCE) {
+            toConfirm.assign(TaskRun.of(task), task.getProcessInstanceId(), task.getId());
+            toConfirm
+                    .at(TaskRun.of(task), task.getId())
+                    .map(ForcefulDecision::person)
+                    .filter(person -> !person.isEmpty())
+                    .ifPresent(task::addCandidateUser);
+        }
+    }
+
+    /** Handles a task that closes unanswered. Writes a transcript note if the cause of the question has gone. */
+    public void withdrawn(TaskEntity task) {
+        String rootId = TaskRun.of(task);
+        work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
+        if (question(task) == CONFIRM_FORCE) {
+            toConfirm.close(rootId, task.getId(), Optional.empty());
+        }
+        List<String> closedBy =
+                AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
+        if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
+            transcript.note(
+                    rootId,
+                    "The question '%s' closed by itself: the run goes on without an answer.".formatted(task.getName()));
+        }
+    }
+
+    /** Returns the task's question. An approval counts as an editor's own question if no survey has made a plan. */
+    static Question question(TaskEntity task) {
+        Question question = AskedQuestion.of(task);
+        return question == APPROVE_PLAN && task.getVariable("planHash") == null ? Question.CUSTOM : question;
+    }
+
+    private static ObjectNode forceRequest(TaskEntity task, Choices choices, Covered covered) {
+        return Json.object()
+                .put("cost", GivenByCall.to(task.getExecution(), Set.of("cost")).getOrDefault("cost", choices.cost()))
+                .put("question", choices.question().orElse(task.getName()))
+                .put("note", covered.note())
+                .set("what", withDisks(covered.rows()));
+    }
+
+    /** Puts the disk's name before each volume. Both people who decide know a volume by its disk. */
+    private static JsonNode withDisks(JsonNode rows) {
+        for (JsonNode row : rows) {
+            String disk = row.path("disk").asText();
+            if (!disk.isEmpty() && row instanceof ObjectNode volume) {
+                volume.put("what", disk + ", " + row.path("what").asText());
+            }
+        }
+        return rows;
+    }
+
+    private ObjectNode shownValues(TaskEntity task) {
+        Optional<TaskForm> form = TaskForm.of(task);
+        ObjectNode shown = ShownValues.of(form, task);
+        plan.variable(task).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view));
+        if (question(task) == CONFIRM_FORCE) {
+            keptForce.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));
+        }
+        // the variables hold more than the form shows, so record the form's tables too
+        form.map(TaskForm::tables)
+                .filter(tables -> !tables.isEmpty())
+                .ifPresent(tables -> shown.set(ShownValues.TABLES, tables));
+        return shown;
+    }
+}

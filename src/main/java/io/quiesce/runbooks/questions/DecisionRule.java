@@ -1,0 +1,45 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.Question;
+import java.util.Optional;
+
+/** Adds checks to one user task, beyond its choices, and applies the effects of an accepted answer. */
+public interface DecisionRule {
+
+    /** The question, by the id that its task had in the first release. In a diagram the task may have any id. */
+    String task();
+
+    /** Returns the id prefix of the runbooks that this rule applies to; empty for all runbooks. */
+    default String runbooks() {
+        return "";
+    }
+
+    default boolean isFor(Question question, String runbook) {
+        return task().equals(question.idAt("")) && runbook.startsWith(runbooks());
+    }
+
+    /** Returns why the choice is unavailable, as a short sentence shown with the question; empty if available. */
+    default Optional<String> whyNot(String rootId, String choice) {
+        return Optional.empty();
+    }
+
+    /** Returns why the choice needs an approver who did not start the run, as a sentence; otherwise empty. */
+    default Optional<String> needsSecondPerson(String rootId, String choice) {
+        return Optional.empty();
+    }
+
+    /**
+     * Checks an answer, in the transaction in which it is given.
+     *
+     * @throws DecisionRefused if it does not count
+     */
+    default void answered(String rootId, String choice, String person) {}
+
+    /**
+     * Checks that a choice is allowed for the step and the objects that it would apply to.
+     *
+     * @throws DecisionRefused if it is not
+     */
+    default void check(String rootId, String choice, DecisionScope scope) {}
+}

@@ -1,0 +1,148 @@
+package io.quiesce.runbooks.questions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.basics.Json;
+import io.quiesce.execution.StepFailures;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.ListedObject;
+import io.quiesce.transcript.decisions.ObjectLists;
+import io.quiesce.transcript.decisions.ObjectLists.ObjectList;
+import io.quiesce.transcript.decisions.Question;
+import io.quiesce.transcript.decisions.ReleasedDecisions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.springframework.stereotype.Component;
+
+/** Works out which step and which objects an answer applies to, from what the steps stored. */
+@Component
+final class DecisionScopes {
+
+    /** A variable that shows a list, and its field with the rows. */
+    private record ShownList(String variable, String rows) {}
+
+    /** The first that exists counts. */
+    private static final List<ShownList> LISTS =
+            List.of(new ShownList("drain", "rows"), new ShownList("nodes", "rows"), new ShownList("rabbit", "what"));
+
+    private final StepFailures failures;
+    private final ObjectLists lists;
+
+    /**
+     * What a choice would cover.
+     *
+     * @param rows the objects as the second person sees them
+     * @param note what the second person should know about the list; may be empty
+     */
+    record Covered(DecisionScope scope, JsonNode rows, String note) {}
+
+    DecisionScopes(StepFailures failures, ObjectLists lists) {
+        this.failures = failures;
+        this.lists = lists;
+    }
+
+    /** Returns the failure that the task is about; empty if there is none, or if the step has run again since. */
+    Optional<DecisionScope> failure(TaskEntity task) {
+        Question question = AskedQuestion.of(task);
+        boolean isAboutFailure =
+                question == Question.RESOLVE_FAILURE || (question == Question.CUSTOM && showsFailure(task));
+        return isAboutFailure
+                ? failures.scopeOf(TaskRun.of(task), ShownValues.variable(task, "failure"))
+                : Optional.empty();
+    }
+
+    static boolean showsFailure(TaskEntity task) {
+        return TaskForm.of(task).map(form -> form.mentions("failure")).orElse(true);
+    }
+
+    /** Returns the scope of a choice that forces nothing. Of a list it has the step, but covers no object. */
+    DecisionScope ofPlainChoice(TaskEntity task) {
+        return failure(task).orElseGet(() -> shownList(task)
+                .flatMap(shown -> stored(task, shown.variable()))
+                .map(list -> new DecisionScope(list.step(), Set.of()))
+                .orElse(DecisionScope.NONE));
+    }
+
+    Covered ofForce(TaskEntity task, String choice) {
+        return failure(task)
+                .map(DecisionScopes::ofFailure)
+                .or(() -> shownList(task).map(shown -> ofList(task, choice, shown)))
+                .orElseGet(() -> new Covered(DecisionScope.NONE, Json.array(), emptyNote(task)));
+    }
+
+    private static String emptyNote(TaskEntity task) {
+        return AskedQuestion.of(task) == Question.LONG_WAIT
+                ? "Nothing had been counted yet, so the list is empty. Force never affects an object that is not listed."
+                : "";
+    }
+
+    private static Covered ofFailure(DecisionScope scope) {
+        ArrayNode rows = Json.array();
+        new TreeSet<>(scope.objects()).forEach(object -> rows.addObject().put("what", object));
+        return new Covered(scope, rows, "");
+    }
+
+    private Covered ofList(TaskEntity task, String choice, ShownList shown) {
+        Optional<ObjectList> stored = stored(task, shown.variable());
+        if (stored.isPresent()) {
+            return listedAt(task.getCreateTime().toInstant(), stored.get());
+        }
+        // an earlier release made this list
+        JsonNode view = ShownValues.variable(task, shown.variable());
+        JsonNode rows = view.path(shown.rows());
+        return new Covered(ReleasedDecisions.forceScope(task.getTaskDefinitionKey(), choice, view, rows), rows, "");
+    }
+
+    /** Covers what is on the list now and has been since the question was asked: both people have seen that. */
+    static Covered listedAt(Instant asked, ObjectList list) {
+        ArrayNode rows = Json.array();
+        Set<String> keys = new TreeSet<>();
+        for (ListedObject object : list.objects()) {
+            if (object.wasListedAt(asked)) {
+                rows.add(object.row());
+                keys.add(object.key());
+            }
+        }
+        keys.remove("");
+        int later = list.objects().size() - rows.size();
+        String note = later == 0
+                ? ""
+                : "Not covered: %s that appeared after the question was asked. The run will ask again."
+                        .formatted(Naming.counted(later, "object"));
+        return new Covered(new DecisionScope(list.step(), keys), rows, note);
+    }
+
+    /** Returns the task's drain with all its rows; empty unless the variable holds only the first of them. */
+    Optional<JsonNode> uncutDrain(TaskEntity task) {
+        if (!(ShownValues.valueAt(task, "drain") instanceof ObjectNode drain)
+                || drain.path("left").asLong() <= drain.path("rows").size()) {
+            return Optional.empty();
+        }
+        return stored(task, "drain").map(list -> {
+            ArrayNode rows = drain.putArray("rows");
+            list.objects().forEach(object -> rows.add(object.row()));
+            return drain;
+        });
+    }
+
+    private static Optional<ShownList> shownList(TaskEntity task) {
+        return LISTS.stream()
+                .filter(list -> ShownValues.variable(task, list.variable())
+                        .path(list.rows())
+                        .isArray())
+                .findFirst();
+    }
+
+    /** A list is stored under the name of its variable, unless that names another: a process can have several drains. */
+    private Optional<ObjectList> stored(TaskEntity task, String variable) {
+        String name = ShownValues.variable(task, variable).path("name").asText(variable);
+        return lists.of(TaskRun.of(task), task.getProcessInstanceId(), name);
+    }
+}

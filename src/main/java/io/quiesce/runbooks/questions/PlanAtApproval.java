@@ -1,0 +1,60 @@
+package io.quiesce.runbooks.questions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.runbooks.folder.ShippedFiles;
+import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.transcript.decisions.Question;
+import java.util.Optional;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Supplies an approval task with the stored plan of its run, whatever its form and its variables say. Thread-safe. */
+@Component
+public final class PlanAtApproval {
+
+    /** The variable that forms of plans show. */
+    static final String VARIABLE = "planView";
+
+    private final ObjectProvider<ProcessEngine> engine;
+    private final PlanViews views;
+    private final String shippedForm;
+
+    PlanAtApproval(ObjectProvider<ProcessEngine> engine, PlanViews views, ShippedFiles shipped) {
+        this.engine = engine;
+        this.views = views;
+        this.shippedForm = shipped.readForms().texts().getOrDefault("approve-plan.form", "");
+    }
+
+    /** Returns the value that replaces the variable; empty for other tasks and for plans of earlier releases. */
+    Optional<JsonNode> variable(TaskEntity task) {
+        return runOfApproval(task).flatMap(runId -> views.stored(runId).map(view -> view.forForm(runId)));
+    }
+
+    /** Returns empty unless the task is open and approves a plan. The caller checks the right to look at the run. */
+    public Optional<QuestionPlan> of(String taskId) {
+        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        return configuration
+                .getCommandExecutorTxRequired()
+                .execute(context -> context.runWithoutAuthorization(
+                        () -> Optional.ofNullable(context.getTaskManager().findTaskById(taskId))
+                                .flatMap(this::of)));
+    }
+
+    private Optional<QuestionPlan> of(TaskEntity task) {
+        return runOfApproval(task).flatMap(runId -> views.of(runId)
+                .map(view -> new QuestionPlan(view.shortened(), "/runs/%s/plan".formatted(runId), formRepeats(task))));
+    }
+
+    private boolean formRepeats(TaskEntity task) {
+        return TaskForm.of(task).map(TaskForm::text).filter(shippedForm::equals).isPresent()
+                && views.stored(TaskRun.of(task)).isPresent();
+    }
+
+    private static Optional<String> runOfApproval(TaskEntity task) {
+        return AskedQuestion.of(task) == Question.APPROVE_PLAN ? Optional.of(TaskRun.of(task)) : Optional.empty();
+    }
+}

@@ -1,0 +1,132 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.forms.AskedForm;
+import io.quiesce.runbooks.forms.FormReader;
+import io.quiesce.runbooks.forms.FormValues;
+import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.transcript.decisions.ForceToConfirm;
+import io.quiesce.transcript.decisions.ForcefulDecision;
+import io.quiesce.transcript.decisions.Question;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.camunda.bpm.engine.variable.VariableMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Reads the questions of open tasks from the run's own form and diagram, with current values. Thread-safe. */
+@Component
+public final class TaskQuestions {
+
+    private final ObjectProvider<ProcessEngine> engine;
+    private final KeptForce force;
+    private final ForceToConfirm toConfirm;
+    private final Leases leases;
+    private final List<DecisionRule> rules;
+    private final FormReader forms = new FormReader();
+
+    TaskQuestions(
+            ObjectProvider<ProcessEngine> engine,
+            KeptForce force,
+            ForceToConfirm toConfirm,
+            Leases leases,
+            List<DecisionRule> rules) {
+        this.engine = engine;
+        this.force = force;
+        this.toConfirm = toConfirm;
+        this.leases = leases;
+        this.rules = List.copyOf(rules);
+    }
+
+    /**
+     * Returns the question as this person sees it; empty if the task has ended. Anyone who may look at runs may read a
+     * question. The person's rights decide only whether they may answer.
+     */
+    public Optional<TaskQuestion> of(String taskId, String person, Collection<String> groups) {
+        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        return configuration.getCommandExecutorTxRequired().execute(context -> {
+            TaskEntity task = context.getTaskManager().findTaskById(taskId);
+            if (task == null) {
+                return Optional.empty();
+            }
+            boolean mayWork = TaskRights.mayWork(task, context);
+            return Optional.of(context.runWithoutAuthorization(
+                    () -> question(task, context, mayWork, new Respondent(person, groups))));
+        });
+    }
+
+    private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
+        Map<String, @Nullable Object> values = values(task, context);
+        AskedForm form =
+                TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
+        List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
+                .all().stream().map(choice -> withRuleRefusal(choice, task)).toList();
+        Optional<String> whyNot =
+                mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
+        if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
+            SecondPerson second = new SecondPerson(
+                    task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person));
+            String cost = cost(values.get(KeptForce.FORCE));
+            choices = choices.stream()
+                    .map(choice -> withCostIfConfirming(choice, cost))
+                    .toList();
+            if (second.isWhoAsked(reader.name())) {
+                choices = toWithdraw(choices);
+            } else if (mayWork) {
+                whyNot = second.refusal(SecondPerson.CONFIRM, reader.name(), reader.groups());
+            }
+        }
+        return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot);
+    }
+
+    /** Adds the reason to a choice that a rule currently forbids. */
+    private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task) {
+        String rootId = TaskRun.of(task);
+        Question question = DecisionCheck.question(task);
+        String runbook = leases.ofRunIfAny(rootId).map(Lease::runbook).orElse("");
+        return rules.stream()
+                .filter(rule -> rule.isFor(question, runbook))
+                .flatMap(rule -> rule.whyNot(rootId, choice.value()).stream())
+                .findFirst()
+                .map(choice::refusedBecause)
+                .orElse(choice);
+    }
+
+    private static OfferedChoice withCostIfConfirming(OfferedChoice choice, String cost) {
+        String fullCost = (choice.cost() + " " + cost).strip();
+        return choice.value().equals(SecondPerson.CONFIRM)
+                ? new OfferedChoice(choice.value(), choice.label(), fullCost, true, choice.needsComment())
+                : choice;
+    }
+
+    /** Returns the only choice for the person who asked for force: to withdraw the request. */
+    private static List<OfferedChoice> toWithdraw(List<OfferedChoice> choices) {
+        return choices.stream()
+                .filter(choice -> choice.value().equals(SecondPerson.REFUSE))
+                .map(choice ->
+                        new OfferedChoice(choice.value(), "Withdraw", choice.cost(), false, choice.needsComment()))
+                .toList();
+    }
+
+    private static String cost(@Nullable Object force) {
+        return force instanceof Map<?, ?> kept && kept.get("cost") instanceof String cost ? cost : "";
+    }
+
+    /** Returns the task's variables as Tasklist passes them to the form. */
+    private Map<String, @Nullable Object> values(TaskEntity task, CommandContext context) {
+        VariableMap variables = FormValues.withSigns(
+                KeptForce.overridden(task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
+        Map<String, @Nullable Object> values = new TreeMap<>();
+        variables.keySet().forEach(name -> values.put(name, FormValues.plain(variables.getValueTyped(name))));
+        return values;
+    }
+}

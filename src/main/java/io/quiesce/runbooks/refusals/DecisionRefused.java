@@ -1,0 +1,30 @@
+package io.quiesce.runbooks.refusals;
+
+import org.camunda.bpm.engine.ProcessEngineException;
+
+/** A person's answer does not count. The task stays; the message says what was expected. */
+public final class DecisionRefused extends ProcessEngineException implements ForWhoeverAsked {
+
+    private static final long serialVersionUID = 1L;
+
+    private final String run;
+
+    public DecisionRefused(String sentence) {
+        this(sentence, "");
+    }
+
+    private DecisionRefused(String sentence, String run) {
+        super(sentence);
+        this.run = run;
+    }
+
+    /** Returns a copy that names the run. Rules throw the exception without one. */
+    public DecisionRefused in(String rootId) {
+        return new DecisionRefused(String.valueOf(getMessage()), rootId);
+    }
+
+    @Override
+    public String run() {
+        return run;
+    }
+}

@@ -1,0 +1,81 @@
+package io.quiesce.runbooks.refusals;
+
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.DeploymentFault;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.engine.ParseException;
+import org.camunda.bpm.engine.Problem;
+import org.camunda.bpm.engine.impl.bpmn.parser.ResourceReportImpl;
+
+/**
+ * Thrown when a deployment breaks rules. The message lists all breaches, because Camunda Modeler shows only the
+ * message. The REST API responds with status 400, in the engine's format for parse errors.
+ */
+public final class DeploymentRefused extends ParseException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<Breach> breaches;
+
+    /** @param neededBeside files that come with Quiesce and are missing in the deployment */
+    public DeploymentRefused(List<Breach> breaches, List<String> neededBeside) {
+        super(message(breaches, neededBeside), breaches.get(0).file(), List.of(), List.of());
+        this.breaches = List.copyOf(breaches);
+        resorceReports = new ArrayList<>();
+        Map<String, List<Problem>> byFile = new LinkedHashMap<>();
+        for (Breach breach : breaches) {
+            byFile.computeIfAbsent(breach.file(), file -> new ArrayList<>()).add(new AtElement(breach));
+        }
+        byFile.forEach((file, problems) -> resorceReports.add(new ResourceReportImpl(file, problems, List.of())));
+    }
+
+    public List<Breach> breaches() {
+        return breaches;
+    }
+
+    private static String message(List<Breach> breaches, List<String> neededBeside) {
+        List<DeploymentFault> faults = DeploymentFault.behind(breaches);
+        StringBuilder message =
+                new StringBuilder("The deployment is refused, and what is deployed stays as it is. %s wrong:"
+                        .formatted(faults.size() == 1 ? "One thing is" : faults.size() + " things are"));
+        faults.forEach(fault -> message.append('\n').append(fault.sentence()));
+        if (!neededBeside.isEmpty()) {
+            message.append("\nOf what comes with Quiesce it needs these files beside it: ")
+                    .append(String.join(", ", neededBeside))
+                    .append('.');
+        }
+        return message.append("\nThe rules are explained in docs/rules.md.").toString();
+    }
+
+    /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */
+    private record AtElement(Breach breach) implements Problem {
+
+        @Override
+        public String getMessage() {
+            return "[%s] %s %s".formatted(breach.rule().id(), breach.problem(), breach.remedy());
+        }
+
+        @Override
+        public int getLine() {
+            return 0;
+        }
+
+        @Override
+        public int getColumn() {
+            return 0;
+        }
+
+        @Override
+        public String getMainElementId() {
+            return breach.element();
+        }
+
+        @Override
+        public List<String> getElementIds() {
+            return List.of(breach.element());
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.quiesce.runbooks.refusals;
+
+import io.quiesce.transcript.RefusedAttempts;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
+import org.camunda.bpm.engine.impl.identity.Authentication;
+import org.camunda.bpm.engine.impl.interceptor.Command;
+import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
+import org.camunda.bpm.engine.rest.exception.RestException;
+
+/**
+ * Intercepts the engine commands of people, and records each refused attempt. Passes on the message of the step or rule
+ * that refused, which the engine would bury in its own exceptions.
+ */
+public final class RefusalInterceptor extends CommandInterceptor {
+
+    private final ProcessEngineConfigurationImpl engine;
+    private final Supplier<RefusedAttempts> attempts;
+
+    public RefusalInterceptor(ProcessEngineConfigurationImpl engine, Supplier<RefusedAttempts> attempts) {
+        this.engine = engine;
+        this.attempts = attempts;
+    }
+
+    @Override
+    public <T> T execute(Command<T> command) {
+        Authentication person = engine.getIdentityService().getCurrentAuthentication();
+        boolean isNested = Context.getCommandContext() != null;
+        if (isNested || person == null || person.getUserId() == null) {
+            return next.execute(command);
+        }
+        try {
+            return next.execute(command);
+        } catch (RuntimeException problem) {
+            TurnedDownAttempt.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
+            ForWhoeverAsked refusal = ForWhoeverAsked.among(problem).orElse(null);
+            boolean reachesRequester = refusal == problem && problem instanceof RestException;
+            throw refusal == null || reachesRequester ? problem : new RequestRefused(refusal, problem);
+        }
+    }
+
+    /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
+    private void keep(TurnedDownAttempt attempt, String person, RuntimeException problem) {
+        try {
+            attempts.get().keep(run(attempt), person, attempt.why());
+        } catch (RuntimeException unwritten) {
+            problem.addSuppressed(unwritten);
+        }
+    }
+
+    private Optional<String> run(TurnedDownAttempt attempt) {
+        String id = attempt.id();
+        return switch (attempt.target()) {
+            case RUN -> id.isEmpty() ? Optional.empty() : Optional.of(id);
+            case TASK ->
+                rootOf(context -> context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(id));
+            case PROCESS_INSTANCE ->
+                rootOf(context -> context.getHistoricProcessInstanceManager().findHistoricProcessInstance(id));
+            case OTHER -> Optional.empty();
+        };
+    }
+
+    private Optional<String> rootOf(Command<HistoryEvent> lookUp) {
+        HistoryEvent event = next.execute(context -> context.runWithoutAuthorization(() -> lookUp.execute(context)));
+        return Optional.ofNullable(event).map(HistoryEvent::getRootProcessInstanceId);
+    }
+}

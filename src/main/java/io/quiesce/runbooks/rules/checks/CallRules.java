@@ -1,0 +1,100 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Located;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+
+/** Checks that runbooks and the phases that they call are deployed together. */
+public final class CallRules {
+
+    private CallRules() {}
+
+    public static Stream<Breach> noRunbook(Contents contents) {
+        if (!contents.diagrams().isEmpty()
+                || !contents.read().breaches().isEmpty()
+                || contents.files().isEmpty()) {
+            return Stream.empty();
+        }
+        if (!contents.read().notExecutable().isEmpty()) {
+            return contents.read().notExecutable().entrySet().stream()
+                    .map(process -> new Breach(
+                            process.getValue(),
+                            process.getKey(),
+                            Rule.NO_RUNBOOK,
+                            "The process is not executable, so the engine only keeps its drawing.",
+                            "Set 'Executable' of the process, or of its pool."));
+        }
+        return Stream.of(new Breach(
+                contents.files().get(0),
+                Rule.NO_RUNBOOK,
+                "There is no runbook in this deployment, and runbooks only use what is deployed with them: it would change"
+                        + " nothing.",
+                "Deploy it together with the runbook that uses it and everything else that the runbook uses."));
+    }
+
+    public static Stream<Breach> uncalledPhase(Contents contents) {
+        return contents.all()
+                .filter(diagram -> !contents.reached().contains(diagram.id()))
+                .filter(diagram -> !mayBeCalled(contents, diagram))
+                .map(
+                        diagram -> diagram.breach(
+                                Rule.UNCALLED_PHASE,
+                                diagram.process(),
+                                "No runbook of this deployment calls this phase, and a runbook only calls the version that was"
+                                        + " deployed with it: nobody would use this one.",
+                                "Deploy it together with each runbook that calls it and everything else that the runbook uses."));
+    }
+
+    /** Whether an unreadable file may call this diagram, directly or indirectly. */
+    private static boolean mayBeCalled(Contents contents, Diagram diagram) {
+        return contents.all()
+                .filter(caller -> contents.read().mayHold(caller.id()))
+                .anyMatch(caller -> contents.reachedFrom(caller).contains(diagram));
+    }
+
+    public static Stream<Breach> missingProcess(Contents contents) {
+        return contents.calls()
+                .filter(call -> isMissing(contents, call.element()))
+                .map(call -> missingProcess(contents, call));
+    }
+
+    private static boolean isMissing(Contents contents, CallActivity call) {
+        String called = call.getCalledElement();
+        return contents.called(call).isEmpty()
+                && (called == null || !contents.read().mayHold(called));
+    }
+
+    private static Breach missingProcess(Contents contents, Located<CallActivity> call) {
+        String called = call.element().getCalledElement();
+        if (called == null) {
+            return call.breach(
+                    Rule.MISSING_PROCESS,
+                    "The call does not say which process it calls.",
+                    "Set 'Called element' to the id of a process.");
+        }
+        if (contents.read().notExecutable().containsKey(called)) {
+            return call.breach(
+                    Rule.MISSING_PROCESS,
+                    "The process '%s', which it calls, is not executable.".formatted(called),
+                    "Set 'Executable' of that process, or of its pool.");
+        }
+        return call.breach(
+                Rule.MISSING_PROCESS,
+                "The process '%s', which it calls, is not in this deployment.".formatted(called),
+                "Add the file %s.bpmn to the deployment, or correct the id.".formatted(called));
+    }
+
+    public static Stream<Breach> callBinding(Contents contents) {
+        return contents.calls()
+                .filter(call -> !"deployment".equals(call.element().getCamundaCalledElementBinding()))
+                .map(call -> call.breach(
+                        Rule.CALL_BINDING,
+                        "The call may get another version of '%s' than the one deployed with it."
+                                .formatted(call.element().getCalledElement()),
+                        "Set 'Binding' of the called element to deployment."));
+    }
+}

@@ -1,0 +1,103 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.command.FilledLine;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.GivenInputs;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+
+/** Checks the command lines that an editor wrote, in tasks and in calls. */
+final class CommandRules {
+
+    private static final List<String> LINES = List.of("command", "before", "after");
+
+    /** From this version on, the template has no default for the input {@code acts}. */
+    private static final int FIRST_VERSION_WITHOUT_DEFAULT = 5;
+
+    /** Parsing a line as the shell would, once for each of the checks. */
+    private static final int UNITS_PER_CHARACTER = 4;
+
+    private final Contents contents;
+    private final Map<Diagram, Set<String>> untrusted = new HashMap<>();
+
+    CommandRules(Contents contents) {
+        this.contents = contents;
+    }
+
+    Stream<Breach> breaches(GivenInputs given) {
+        if (!given.step().sendsCommand()) {
+            return Stream.empty();
+        }
+        Map<String, String> constants = given.constants();
+        Stream<Breach> ofLines = LINES.stream().filter(constants::containsKey).flatMap(input -> {
+            String line = constants.getOrDefault(input, "");
+            contents.budget().spend((long) UNITS_PER_CHARACTER * line.length());
+            return changeAsRead(given, input, line).or(() -> valueAsCode(given, line)).stream();
+        });
+        return Stream.concat(unanswered(given).stream(), ofLines);
+    }
+
+    private static Optional<Breach> unanswered(GivenInputs given) {
+        String version =
+                given.where().element().getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "modelerTemplateVersion");
+        boolean mustAnswer = version != null
+                && version.matches("\\d{1,9}")
+                && Integer.parseInt(version) >= FIRST_VERSION_WITHOUT_DEFAULT;
+        return given.step()
+                .input("acts")
+                .filter(acts -> mustAnswer && !given.texts().containsKey(acts))
+                .map(acts -> given.where()
+                        .breach(
+                                Rule.REFUSED_VALUE,
+                                "'%s' has no answer.".formatted(acts.label()),
+                                "Choose yes or no."));
+    }
+
+    /** A read-only command may run before the approval, and is sent again when its answer is lost. */
+    private static Optional<Breach> changeAsRead(GivenInputs given, String input, String line) {
+        boolean isChange = given.step().input("acts").isPresent()
+                ? "yes".equals(given.constants().get("acts"))
+                : given.step().destructive();
+        return isChange && input.equals("command")
+                ? Optional.empty()
+                : ShellWords.act(line)
+                        .map(program -> input.equals("command") && !given.isOfCall()
+                                ? "'%s' changes something, and the task says that its command only reads"
+                                        .formatted(program)
+                                : "'%s' changes something, and '%s' must only read".formatted(program, input))
+                        .map(given::refused);
+    }
+
+    private Optional<Breach> valueAsCode(GivenInputs given, String line) {
+        // the step's own check reports what is wrong with the line whatever its values are
+        if (given.step().check().refusal(given.constants()).isPresent()) {
+            return Optional.empty();
+        }
+        Set<String> names = untrusted.computeIfAbsent(given.where().diagram(), this::untrustedIn);
+        return FilledLine.of(line).codeFault(names::contains).map(given::refused);
+    }
+
+    /** Returns the fields of the start forms and the answers of hosts, in all runbooks that reach the process. */
+    private Set<String> untrustedIn(Diagram diagram) {
+        Set<String> names = new HashSet<>();
+        for (Diagram runbook : contents.runbooksOf(diagram)) {
+            runbook.in(runbook.process(), StartEvent.class)
+                    .forEach(start -> names.addAll(contents.submittedBy(start.getCamundaFormRef())));
+            contents.reachedFrom(runbook).stream()
+                    .flatMap(phase -> phase.all(ServiceTask.class))
+                    .forEach(task -> names.addAll(contents.namedBy(task)));
+        }
+        return names;
+    }
+}

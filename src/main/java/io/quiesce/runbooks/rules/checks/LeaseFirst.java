@@ -1,0 +1,83 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.Gateway;
+import org.camunda.bpm.model.bpmn.instance.LinkEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
+
+/** Checks that a runbook takes its lease first, in the transaction that starts the run, and only once. */
+public final class LeaseFirst {
+
+    private LeaseFirst() {}
+
+    /** A runbook that takes no lease at all breaks another rule. */
+    public static Stream<Breach> leaseNotFirst(Diagram diagram) {
+        Set<FlowNode> start = startOf(diagram);
+        return Stream.concat(
+                start.stream().flatMap(node -> tooEarly(diagram, node)),
+                start.stream()
+                        .filter(ProcessRules::isTakeLease)
+                        .flatMap(lease -> secondLeases(diagram, lease))
+                        .distinct());
+    }
+
+    /** Returns the elements from the start up to and including the first one that does something. */
+    private static Set<FlowNode> startOf(Diagram diagram) {
+        return Diagram.reachable(diagram.startsOf(diagram.process()), node -> {
+            if (node instanceof SubProcess) {
+                return diagram.startsOf(node);
+            }
+            return onlyLeadsOn(node) ? diagram.after(node) : List.of();
+        });
+    }
+
+    private static boolean onlyLeadsOn(FlowNode node) {
+        return node instanceof StartEvent
+                || (node instanceof Gateway && !(node instanceof EventBasedGateway))
+                || Diagram.has(node, LinkEventDefinition.class);
+    }
+
+    private static Stream<Breach> tooEarly(Diagram diagram, FlowNode node) {
+        if (ProcessRules.isTakeLease(node)) {
+            return Stream.empty();
+        }
+        if (!onlyLeadsOn(node) && !(node instanceof SubProcess)) {
+            return Stream.of(diagram.breach(
+                    Rule.LEASE_NOT_FIRST,
+                    node,
+                    "A run comes to it without having taken the lease of the cluster.",
+                    "Make Take lease the first task of %s, with nothing but gateways before it."
+                            .formatted(diagram.id())));
+        }
+        return node.isCamundaAsyncBefore() || node.isCamundaAsyncAfter()
+                ? Stream.of(diagram.breach(
+                        Rule.LEASE_NOT_FIRST,
+                        node,
+                        "It is asynchronous, so that a run has begun before Take lease can refuse it.",
+                        "Clear 'Asynchronous before' and 'Asynchronous after'."))
+                : Stream.empty();
+    }
+
+    /** Reports each task where a run would take the lease a second time. */
+    private static Stream<Breach> secondLeases(Diagram diagram, FlowNode lease) {
+        Set<FlowNode> later = diagram.laterThan(lease);
+        return diagram.all(ServiceTask.class)
+                .filter(ProcessRules::isTakeLease)
+                .filter(task -> later.contains(task)
+                        || diagram.scopesAround(task).stream().anyMatch(later::contains))
+                .map(task -> diagram.breach(
+                        Rule.LEASE_NOT_FIRST,
+                        task,
+                        "A run comes to it when it holds the cluster already, and is refused.",
+                        "Lead the way back to what follows Take lease."));
+    }
+}

@@ -1,0 +1,154 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.FactSyntax;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Expressions;
+import io.quiesce.runbooks.rules.model.GivenInputs;
+import io.quiesce.runbooks.rules.model.Located;
+import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.StepTask;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Checks the literal inputs of steps, whether from task parameters or from variables with a fixed value. */
+public final class ParameterRules {
+
+    private static final String DRAIN_LIMIT = "drainLimit";
+    private static final Duration LONGEST_DRAIN = Duration.ofDays(7);
+
+    private ParameterRules() {}
+
+    public static Stream<Breach> unknownParameter(StepTask use) {
+        List<String> known = use.step().inputs().stream().map(StepInput::name).toList();
+        return Diagram.inputs(use.task()).keySet().stream()
+                .filter(name -> !known.contains(name))
+                .map(name -> use.breach(
+                        Rule.UNKNOWN_PARAMETER,
+                        "The step '%s' knows no parameter '%s'; it knows %s."
+                                .formatted(
+                                        use.step().name(), name, known.isEmpty() ? "none" : String.join(", ", known)),
+                        "Remove it or correct its name."));
+    }
+
+    public static Stream<Breach> refusedValue(Contents contents) {
+        InputRule ofOne =
+                (diagram, input, value) -> input.refusal(value).or(() -> takenName(contents, input, value.strip()));
+        CommandRules commands = new CommandRules(contents);
+        return Stream.of(
+                        refusedInputs(contents, ofOne).map(input -> GivenInputs.refused(input.where(), input.why())),
+                        GivenInputs.in(contents).flatMap(given -> Stream.of(
+                                        expressionsInCall(given),
+                                        given.step().check().refusal(given.constants()).map(given::refused).stream(),
+                                        commands.breaches(given))
+                                .flatMap(Function.identity())),
+                        drainLimits(contents).map(input -> GivenInputs.refused(input.where(), input.why())))
+                .flatMap(Function.identity());
+    }
+
+    /** A step reads the inputs of a call as they are written, so the value of an expression would never reach it. */
+    private static Stream<Breach> expressionsInCall(GivenInputs given) {
+        return given.texts().entrySet().stream()
+                .filter(text -> given.isOfCall() && !Expressions.isPlain(text.getValue()))
+                .filter(text -> text.getKey().refusal(text.getValue()).isEmpty())
+                .map(text -> given.refused(
+                        "'%s' is '%s', but in a call it must be a fixed text, not a variable or an expression"
+                                .formatted(text.getKey().name(), text.getValue())));
+    }
+
+    /** Refuses a reserved name for a step's result. The result would be mistaken for Quiesce's own variable. */
+    private static Optional<String> takenName(Contents contents, StepInput input, String name) {
+        boolean isReserved =
+                FactSyntax.TAKEN.contains(name) || Variables.ALWAYS.contains(name) || Outcomes.OUTCOME.equals(name);
+        return input.kind() == InputKind.NAME && (isReserved || contents.isOfSteps(name))
+                ? Optional.of("'%s' is '%s', a name that Quiesce uses for itself".formatted(input.name(), name))
+                : Optional.empty();
+    }
+
+    /** Finds drain limits outside the range that the start of a run also enforces. */
+    private static Stream<RefusedInput> drainLimits(Contents contents) {
+        FixedValues values = new FixedValues(contents);
+        return contents.all()
+                .flatMap(diagram -> values.of(diagram, DRAIN_LIMIT))
+                .filter(given -> isOutOfRange(given.value()))
+                .map(given -> new RefusedInput(
+                        given.where(),
+                        "'%s' is '%s', expected more than nothing and %d days at the most"
+                                .formatted(DRAIN_LIMIT, given.value(), LONGEST_DRAIN.toDays())))
+                .distinct();
+    }
+
+    private static boolean isOutOfRange(String value) {
+        try {
+            Duration limit = Duration.parse(value);
+            return limit.isNegative() || limit.isZero() || limit.compareTo(LONGEST_DRAIN) > 0;
+        } catch (DateTimeParseException other) {
+            // the check of the step or timer that reads the value reports a malformed duration
+            return false;
+        }
+    }
+
+    /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
+    public static Stream<Breach> unknownNodes(Contents contents) {
+        return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
+                .map(given ->
+                        given.where().breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
+    }
+
+    /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */
+    private static Optional<String> selectsNothing(Contents contents, Diagram diagram, StepInput input, String nodes) {
+        boolean isSelection = input.kind() == InputKind.NODES
+                || (input.ofCall() && input.name().equals("nodes"));
+        if (!isSelection || !Expressions.isPlain(nodes) || input.refusal(nodes).isPresent()) {
+            return Optional.empty();
+        }
+        if (nodes.strip().equals(NodeSelector.NODE)) {
+            return contents.isAboutNoNode(diagram)
+                    ? Optional.of("Its runs are about a whole cluster, so there is no node that '%s' stands for."
+                            .formatted(NodeSelector.NODE))
+                    : Optional.empty();
+        }
+        List<Cluster> clusters = contents.clustersOf(diagram);
+        return clusters.isEmpty() ? Optional.empty() : NodeSelector.refusal(nodes, clusters);
+    }
+
+    /** Returns why a step refuses a value; empty if the step accepts it. */
+    @FunctionalInterface
+    private interface InputRule {
+        Optional<String> of(Diagram diagram, StepInput input, String value);
+    }
+
+    /** A refused value: the element that supplies it, and the reason. */
+    private record RefusedInput(Located<?> where, String why) {}
+
+    /** Checks the texts that tasks and calls give to steps, and the fixed values that reach a step through a variable. */
+    private static Stream<RefusedInput> refusedInputs(Contents contents, InputRule refusal) {
+        FixedValues values = new FixedValues(contents);
+        Set<RefusedInput> refused = new LinkedHashSet<>();
+        GivenInputs.in(contents).forEach(given -> given.texts()
+                .forEach((input, text) -> refusal.of(given.where().diagram(), input, text)
+                        .ifPresent(why -> refused.add(new RefusedInput(given.where(), why)))));
+        for (StepTask use : contents.stepTasks().toList()) {
+            Set<String> own = Variables.ownInputs(use.task());
+            for (StepInput input : use.step().inputs()) {
+                if (!input.ofCall() && !own.contains(input.name())) {
+                    values.of(use.diagram(), input.name())
+                            .forEach(given -> refusal.of(use.diagram(), input, given.value())
+                                    .ifPresent(why -> refused.add(new RefusedInput(given.where(), why))));
+                }
+            }
+        }
+        return refused.stream();
+    }
+}

@@ -1,0 +1,108 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.runbooks.rules.model.Located;
+import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.transcript.decisions.Question;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the id and settings of a process, and that its user tasks keep their answers in local variables. */
+public final class ProcessRules {
+
+    private ProcessRules() {}
+
+    public static Stream<Breach> startablePhase(Contents contents) {
+        return contents.all()
+                .filter(Diagram::isStartable)
+                .filter(diagram -> !takesLease(diagram))
+                .map(diagram -> diagram.breach(
+                        Rule.STARTABLE_PHASE,
+                        diagram.process(),
+                        "The process can be started by people and takes no lease.",
+                        "Make Take lease its first task, or clear 'Startable' in the Modeler's group Tasklist if it is a"
+                                + " phase that others call."));
+    }
+
+    public static Stream<Breach> unknownRunbook(Contents contents) {
+        return contents.all()
+                .filter(ProcessRules::isRunbook)
+                .filter(diagram -> contents.originals().of(diagram.id()).isEmpty())
+                .map(diagram -> diagram.breach(
+                        Rule.UNKNOWN_RUNBOOK,
+                        diagram.process(),
+                        "By its id the process is no runbook that comes with Quiesce, no copy of one, and for no other stack of the inventory.",
+                        ("Give it the id of the runbook of which it is a copy, with a hyphen and a word of your own behind: %s."
+                                        + " A runbook for a stack of your own begins with the word of the stack and a hyphen.")
+                                .formatted(contents.originals().ids().stream()
+                                        .sorted()
+                                        .map(id -> id + "-…")
+                                        .collect(Collectors.joining(", ")))));
+    }
+
+    public static boolean isRunbook(Diagram diagram) {
+        return diagram.isStartable() && takesLease(diagram);
+    }
+
+    private static boolean takesLease(Diagram diagram) {
+        return diagram.all(ServiceTask.class).anyMatch(ProcessRules::isTakeLease);
+    }
+
+    public static boolean isTakeLease(FlowElement element) {
+        return element instanceof ServiceTask task
+                && Diagram.bean(task).filter(Contents.TAKE_LEASE::equals).isPresent();
+    }
+
+    public static Stream<Breach> historyTimeToLive(Contents contents) {
+        return contents.all()
+                .filter(diagram -> isBlank(diagram.process().getCamundaHistoryTimeToLiveString()))
+                .map(diagram -> diagram.breach(
+                        Rule.HISTORY_TIME_TO_LIVE,
+                        diagram.process(),
+                        "The process does not say how long its history is kept.",
+                        "Set 'History cleanup: time to live' of the process, such as P180D."));
+    }
+
+    public static Stream<Breach> decisionNotLocal(Contents contents) {
+        return contents.elements(UserTask.class).stream()
+                .filter(task -> ExtensionProperty.of(task.element(), "choices").isPresent())
+                .flatMap(ProcessRules::missingLocals);
+    }
+
+    public static Stream<Breach> questionMisfit(Contents contents) {
+        return contents.elements(UserTask.class).stream()
+                .flatMap(task -> ExtensionProperty.filled(task.element(), Question.PROPERTY)
+                        .flatMap(declared -> Question.refusal(
+                                task.element().getId(),
+                                declared,
+                                DrawnQuestion.of(task.element()).choices()))
+                        .map(
+                                problem -> task.breach(
+                                        Rule.QUESTION_MISFIT,
+                                        problem,
+                                        "Set the property questionType to the question that the task asks, or to custom for a question of your own."))
+                        .stream());
+    }
+
+    private static Stream<Breach> missingLocals(Located<UserTask> task) {
+        return Stream.of("decision", "comment")
+                .filter(variable -> !Diagram.inputs(task.element()).containsKey(variable))
+                .map(variable -> task.breach(
+                        Rule.DECISION_NOT_LOCAL,
+                        "The task has choices, but no '%s' of its own, so that it would read the answer of an earlier task."
+                                .formatted(variable),
+                        "Give it an empty input parameter '%s'.".formatted(variable)));
+    }
+
+    private static boolean isBlank(@Nullable String text) {
+        return text == null || text.isBlank();
+    }
+}

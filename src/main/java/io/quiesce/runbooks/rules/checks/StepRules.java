@@ -1,0 +1,47 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+
+/** Checks that a diagram runs only known steps, each with the right setting of "Asynchronous before". */
+public final class StepRules {
+
+    private static final String TEMPLATE = "Apply the template of a step to it.";
+
+    private StepRules() {}
+
+    public static Stream<Breach> unknownStep(Contents contents) {
+        return contents.elements(ServiceTask.class).stream()
+                .filter(task -> contents.step(task.element()).isEmpty())
+                .map(task -> task.breach(Rule.UNKNOWN_STEP, problem(task.element()), TEMPLATE));
+    }
+
+    private static String problem(ServiceTask task) {
+        return Diagram.bean(task)
+                .map("There is no step named '%s'."::formatted)
+                .orElseGet(() -> task.getCamundaDelegateExpression() == null
+                        ? "The task names no step."
+                        : "The task's delegate expression is '%s', expected ${name} with the name of a step."
+                                .formatted(task.getCamundaDelegateExpression()));
+    }
+
+    public static Stream<Breach> asyncBefore(Contents contents) {
+        return contents.stepTasks()
+                .filter(use ->
+                        use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.TAKE_LEASE))
+                .map(use -> use.task().isCamundaAsyncBefore()
+                        ? use.breach(
+                                Rule.ASYNC_BEFORE,
+                                "Take lease is asynchronous, so that whoever starts a run is not told that it is refused.",
+                                "Clear 'Asynchronous before'.")
+                        : use.breach(
+                                Rule.ASYNC_BEFORE,
+                                "The step runs in the transaction of what is before it, which is undone and done again"
+                                        + " when the step cannot begin.",
+                                "Set 'Asynchronous before'."));
+    }
+}

@@ -1,0 +1,92 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.runbooks.rules.checks.Variables.Use;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Located;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+
+/** Checks that every variable that is read is also set somewhere. */
+public final class VariableRules {
+
+    private VariableRules() {}
+
+    public static Stream<Breach> undefinedVariable(Contents contents) {
+        List<Breach> breaches = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
+        for (Diagram called : contents.all().toList()) {
+            Variables variables = new Variables(contents, called);
+            contents.callsOf(called).forEach(call -> breaches.addAll(neverSet(variables, call, called)));
+        }
+        return breaches.stream();
+    }
+
+    private static List<Breach> neverSet(Variables variables, Located<CallActivity> call, Diagram called) {
+        return Variables.takenBack(call.element())
+                .filter(name -> !variables.isKnownAtEnd(name, call.element()))
+                .map(name -> call.breach(
+                        Rule.UNDEFINED_VARIABLE,
+                        "The call takes '%s' back, which %s never sets.".formatted(name, called.id()),
+                        "Correct its name in the 'Out mapping', or have the called process set it."))
+                .toList();
+    }
+
+    public static Stream<Breach> missingParameter(Contents contents) {
+        return unsetReads(contents, Rule.MISSING_PARAMETER).stream();
+    }
+
+    /** Skips phases that no runbook calls, because the variables that they would receive are unknown. */
+    private static List<Breach> unsetReads(Contents contents, Rule rule) {
+        List<Breach> breaches = new ArrayList<>();
+        for (Diagram diagram : contents.diagrams().values()) {
+            if (contents.reached().contains(diagram.id())) {
+                Variables variables = new Variables(contents, diagram);
+
+                variables.fromOutside().stream()
+                        .filter(use -> use.rule() == rule)
+                        .forEach(use -> breaches(diagram, variables, contents.callsOf(diagram), use)
+                                .forEach(breaches::add));
+            }
+        }
+        return breaches;
+    }
+
+    private static Stream<Breach> breaches(
+            Diagram diagram, Variables variables, List<Located<CallActivity>> calls, Use use) {
+        List<Located<CallActivity>> without = calls.stream()
+                .filter(call -> !Variables.handsOver(call.element(), use.variable()))
+                .toList();
+        boolean isGiven =
+                diagram.isStartable() ? variables.isKnownAtStart(use.variable()) : without.size() < calls.size();
+        if (Variables.isHidden(use) || !isGiven) {
+            return Stream.of(setByNothing(diagram, use));
+        }
+        if (ProcessRules.isTakeLease(use.element())) {
+            // a called runbook works under the lease of the calling run
+            return Stream.empty();
+        }
+        return without.stream()
+                .map(call -> call.breach(
+                        use.rule(),
+                        "The call does not hand over '%s', which %s reads.".formatted(use.variable(), diagram.id()),
+                        "Add an 'In mapping' to '%s'.".formatted(use.variable())));
+    }
+
+    private static Breach setByNothing(Diagram diagram, Use use) {
+        return use.rule() == Rule.MISSING_PARAMETER
+                ? diagram.breach(
+                        use.rule(),
+                        use.element(),
+                        "The step needs '%s', and nothing gives it.".formatted(use.variable()),
+                        "Give it as an input parameter, or hand the variable over.")
+                : diagram.breach(
+                        use.rule(),
+                        use.element(),
+                        "The variable '%s' is read, and nothing sets it.".formatted(use.variable()),
+                        "Correct its name, or have a step, an output parameter, a call or the start form set it.");
+    }
+}

@@ -1,0 +1,171 @@
+package io.quiesce.runbooks.rules.checks;
+
+import static io.quiesce.runbooks.rules.model.Diagram.has;
+
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Expressions;
+import io.quiesce.runbooks.rules.model.Rule;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.ConditionalEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
+import org.camunda.bpm.model.bpmn.instance.MessageEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.ReceiveTask;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.SignalEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
+
+/**
+ * Checks that each wait ends by itself or asks a person. A wait for an event needs a timeout. A polling loop needs one
+ * too, unless each round asks a person or continues only at the request of a step.
+ */
+public final class WaitRules {
+
+    /** The variables by which steps request another round. Each such step eventually stops requesting, or fails. */
+    private static final Pattern ROUND_REQUEST =
+            Pattern.compile("[$#]\\{\\s*(worthWaiting|repairable|rabbitStartable|nodesLeft)\\s*}?");
+
+    private static final String ENDLESS_EVENT =
+            "It waits for something that may never happen, and nothing ends the wait.";
+    private static final String ENDLESS_LOOP =
+            "It waits again and again as long as nothing says otherwise, and nothing ends that.";
+
+    private WaitRules() {}
+
+    public static Stream<Breach> endlessWait(Diagram diagram) {
+        List<Breach> breaches = new ArrayList<>();
+        Set<ModelElementInstance> reportedScopes = new HashSet<>();
+        for (FlowNode node : diagram.all(FlowNode.class).toList()) {
+            if (waitsForAnEvent(node) && !hasLimit(diagram, node)) {
+                breaches.add(breach(diagram, node, ENDLESS_EVENT));
+                reportedScopes.add(node.getParentElement());
+            }
+        }
+        loops(diagram)
+                .filter(timer -> !reportedScopes.contains(timer.getParentElement()))
+                .forEach(timer -> breaches.add(breach(diagram, timer, ENDLESS_LOOP)));
+        return breaches.stream();
+    }
+
+    private static Breach breach(Diagram diagram, FlowNode node, String problem) {
+        return diagram.breach(
+                Rule.ENDLESS_WAIT,
+                node,
+                problem,
+                "Put a timer beside it: an event-based gateway, a boundary event, or a branch of its own that leads to"
+                        + " a person.");
+    }
+
+    private static boolean waitsForAnEvent(FlowNode node) {
+        return node instanceof ReceiveTask
+                || (node instanceof IntermediateCatchEvent
+                        && (has(node, MessageEventDefinition.class)
+                                || has(node, SignalEventDefinition.class)
+                                || has(node, ConditionalEventDefinition.class)));
+    }
+
+    private static boolean isTimer(FlowNode node) {
+        return has(node, TimerEventDefinition.class);
+    }
+
+    private static boolean hasLimit(Diagram diagram, FlowNode node) {
+        return isRacedByATimer(diagram, node) || isLimitedAtBorder(diagram, node) || isLimitedAround(diagram, node);
+    }
+
+    private static boolean isRacedByATimer(Diagram diagram, FlowNode node) {
+        return diagram.all(EventBasedGateway.class)
+                .map(diagram::after)
+                .filter(raced -> raced.contains(node))
+                .anyMatch(raced -> raced.stream().anyMatch(WaitRules::isTimer));
+    }
+
+    private static boolean isLimitedAtBorder(Diagram diagram, ModelElementInstance node) {
+        return diagram.boundariesOf(node).stream()
+                .filter(WaitRules::isTimer)
+                .anyMatch(event -> event.cancelActivity() || leadsToPersonOrTermination(diagram, event));
+    }
+
+    /** Whether a boundary timer or a timer event sub-process limits one of the enclosing scopes. */
+    private static boolean isLimitedAround(Diagram diagram, FlowNode node) {
+        List<ModelElementInstance> around = diagram.scopesAround(node);
+        return around.stream()
+                .anyMatch(scope -> isLimitedAtBorder(diagram, scope)
+                        || diagram.handlersOf(scope)
+                                .filter(handler -> !around.contains(handler))
+                                .filter(handler -> diagram.interrupts(handler) || asks(diagram, handler))
+                                .flatMap(handler -> diagram.in(handler, StartEvent.class))
+                                .anyMatch(WaitRules::isTimer));
+    }
+
+    /** Whether the given node leads to a user task or to a terminate end event. */
+    private static boolean leadsToPersonOrTermination(Diagram diagram, FlowNode from) {
+        return diagram.reachableFrom(from).stream()
+                .anyMatch(node -> asks(diagram, node) || has(node, TerminateEventDefinition.class));
+    }
+
+    private static boolean asks(Diagram diagram, FlowNode node) {
+        return diagram.within(node, UserTask.class).findAny().isPresent();
+    }
+
+    /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
+    private static Stream<FlowNode> loops(Diagram diagram) {
+        return diagram.all(FlowNode.class)
+                .filter(node -> (node instanceof BoundaryEvent && isTimer(node))
+                        || diagram.within(node, IntermediateCatchEvent.class).anyMatch(WaitRules::isTimer))
+                .filter(node ->
+                        comesBack(diagram, node) && !isLimitedAround(diagram, node) && !isLimitedBeside(diagram, node));
+    }
+
+    /** Whether a user task or timer on another branch leads to a person or to a terminate end event. */
+    private static boolean isLimitedBeside(Diagram diagram, FlowNode node) {
+        Set<FlowNode> reachableFromStart = diagram.in(node.getParentElement(), StartEvent.class)
+                .flatMap(start -> diagram.reachableFrom(start).stream())
+                .collect(Collectors.toSet());
+        var timers = diagram.all(IntermediateCatchEvent.class).filter(WaitRules::isTimer);
+        return Stream.concat(diagram.all(UserTask.class), timers)
+                .filter(reachableFromStart::contains)
+                .filter(other -> !diagram.reachableFrom(node).contains(other)
+                        && !diagram.reachableFrom(other).contains(node))
+                .anyMatch(other -> leadsToPersonOrTermination(diagram, other) && !comesBack(diagram, other));
+    }
+
+    /** Whether a run can loop back to the node without asking a person, and without a step requesting the round. */
+    private static boolean comesBack(Diagram diagram, FlowNode node) {
+        return Diagram.reachable(next(diagram, node), one -> next(diagram, one)).contains(node);
+    }
+
+    /** Returns the successors that a run reaches without a person's answer or a step's request. */
+    private static List<FlowNode> next(Diagram diagram, FlowNode node) {
+        List<FlowNode> next = new ArrayList<>();
+        if (!asks(diagram, node)) {
+            next.addAll(diagram.after(node));
+            diagram.flowsFrom(node).stream()
+                    .filter(WaitRules::isRequestedRound)
+                    .forEach(flow -> next.remove(flow.getTarget()));
+        }
+        if (!(node instanceof UserTask)) {
+            next.addAll(diagram.boundariesOf(node));
+        }
+        return next;
+    }
+
+    /** Whether the flow is taken only while a step requests another round. */
+    private static boolean isRequestedRound(SequenceFlow flow) {
+        return Expressions.conditionTexts(flow).anyMatch(ROUND_REQUEST.asMatchPredicate())
+                && !(flow.getSource() instanceof ExclusiveGateway gateway && flow.equals(gateway.getDefault()));
+    }
+}

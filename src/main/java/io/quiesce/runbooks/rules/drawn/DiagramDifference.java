@@ -1,0 +1,104 @@
+package io.quiesce.runbooks.rules.drawn;
+
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Expressions;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+
+/**
+ * How a process differs from the shipped one of the same id, in what the engine does. Layout, labels and documentation
+ * do not count. Each list has the names of elements.
+ *
+ * @param process the id of the process
+ * @param rerouted the elements whose outgoing flows have other targets or conditions
+ */
+public record DiagramDifference(
+        String process, List<String> added, List<String> changed, List<String> rerouted, List<String> removed) {
+
+    private static final Set<String> IGNORED_CHILDREN = Set.of("incoming", "outgoing", "documentation");
+    private static final Set<String> IGNORED_ATTRIBUTES =
+            Set.of("id", "default", "modelerTemplate", "modelerTemplateVersion", "modelerTemplateIcon");
+
+    /** Returns empty if the two do the same. */
+    static Optional<DiagramDifference> between(Diagram shipped, Diagram edited) {
+        Map<String, FlowNode> originals = new LinkedHashMap<>();
+        shipped.all(FlowNode.class).forEach(node -> originals.put(node.getId(), node));
+        List<String> added = new ArrayList<>();
+        List<String> changed = new ArrayList<>();
+        List<String> rerouted = new ArrayList<>();
+        for (FlowNode node : edited.all(FlowNode.class).toList()) {
+            FlowNode original = originals.remove(node.getId());
+            if (original == null) {
+                added.add(FlowLabels.name(node));
+            } else if (!definition(shipped, original).equals(definition(edited, node))) {
+                changed.add(FlowLabels.name(node));
+            } else if (!routes(shipped, original).equals(routes(edited, node))) {
+                rerouted.add(FlowLabels.name(node));
+            }
+        }
+        List<String> removed = originals.values().stream().map(FlowLabels::name).toList();
+        return added.isEmpty() && changed.isEmpty() && rerouted.isEmpty() && removed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DiagramDifference(
+                        edited.id(), List.copyOf(added), List.copyOf(changed), List.copyOf(rerouted), removed));
+    }
+
+    private static List<Object> routes(Diagram diagram, FlowNode node) {
+        return diagram.flowsFrom(node).stream()
+                .<Object>map(flow ->
+                        List.of(flow.getTarget().getId(), FlowLabels.expression(flow), FlowLabels.isDefault(flow)))
+                .toList();
+    }
+
+    /** The contents of a sub-process are compared as nodes of their own. */
+    private static List<Object> definition(Diagram diagram, FlowNode node) {
+        Element xml = diagram.xmlOf(node);
+        Map<String, String> attributes = attributes(xml);
+        attributes.remove("name");
+        List<Element> parts = children(xml).stream()
+                .filter(child -> !(node instanceof SubProcess)
+                        || Set.of("extensionElements", "multiInstanceLoopCharacteristics")
+                                .contains(child.getLocalName()))
+                .toList();
+        return List.of(xml.getLocalName(), attributes, canonical(parts));
+    }
+
+    private static List<Object> canonical(List<Element> elements) {
+        return elements.stream()
+                .<Object>map(element -> List.of(
+                        element.getLocalName(),
+                        attributes(element),
+                        Expressions.childrenOf(element).isEmpty()
+                                ? element.getTextContent().strip()
+                                : canonical(children(element))))
+                .toList();
+    }
+
+    private static List<Element> children(Element element) {
+        return Expressions.childrenOf(element).stream()
+                .filter(child -> !IGNORED_CHILDREN.contains(child.getLocalName()))
+                .toList();
+    }
+
+    private static Map<String, String> attributes(Element element) {
+        Map<String, String> attributes = new TreeMap<>();
+        for (int i = 0; i < element.getAttributes().getLength(); i++) {
+            Node attribute = element.getAttributes().item(i);
+            String name = Objects.requireNonNullElse(attribute.getLocalName(), attribute.getNodeName());
+            if (!IGNORED_ATTRIBUTES.contains(name) && !attribute.getNodeName().matches("xmlns.*|xsi:type")) {
+                attributes.put(name, attribute.getNodeValue());
+            }
+        }
+        return attributes;
+    }
+}

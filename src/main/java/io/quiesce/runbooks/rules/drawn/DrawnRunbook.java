@@ -1,0 +1,80 @@
+package io.quiesce.runbooks.rules.drawn;
+
+import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+
+/**
+ * What a deployed runbook does on hosts, and how it differs from what Quiesce ships. Holds nothing of the parsed XML,
+ * so it is immutable.
+ *
+ * @param shippedActs the acts that it would have if each process with a shipped id were the shipped one
+ * @param differences one for each edited process that has a shipped id
+ */
+public record DrawnRunbook(Outline outline, List<DrawnAct> shippedActs, List<DiagramDifference> differences) {
+
+    /** Calls within calls multiply, so a few small files could list millions. A list ends with one act too many. */
+    public static final int MAX_ACTS = 5000;
+
+    /**
+     * The steps of a runbook and its phases.
+     *
+     * @param acts in the order in which a run reaches them; a phase that is called twice is listed twice
+     */
+    public record Outline(List<DrawnAct> acts, boolean hasSurvey, boolean hasApproval) {
+        public Outline {
+            acts = List.copyOf(acts);
+        }
+    }
+
+    /**
+     * Reads a runbook and the phases that it calls.
+     *
+     * @param files all files of the runbook's deployment
+     * @param shippedFiles the diagrams that come with Quiesce, by file name
+     */
+    public static DrawnRunbook of(
+            String runbook, Map<String, FileText> files, Map<String, FileText> shippedFiles, StepCatalogue steps) {
+        Contents contents = Contents.of(files, steps);
+        Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents);
+        List<Diagram> edited = Optional.ofNullable(contents.diagrams().get(runbook)).stream()
+                .flatMap(diagram -> contents.reachedFrom(diagram).stream())
+                .filter(diagram -> shippedFiles.containsKey(fileOf(diagram.id())))
+                .filter(diagram -> !Objects.equals(shippedFiles.get(fileOf(diagram.id())), files.get(diagram.file())))
+                .toList();
+        if (edited.isEmpty()) {
+            return new DrawnRunbook(outline, outline.acts(), List.of());
+        }
+        Map<String, Diagram> restored = new HashMap<>(contents.diagrams());
+        // an original may call phases that the edited copy has dropped
+        Diagram.reachable(edited.stream().map(Diagram::id).toList(), id -> {
+            Optional<Diagram> original = Optional.ofNullable(shippedFiles.get(fileOf(id)))
+                    .map(file -> Contents.of(Map.of(fileOf(id), file), steps)
+                            .diagrams()
+                            .get(id));
+            original.ifPresent(diagram -> restored.put(id, diagram));
+            return original.stream()
+                    .flatMap(diagram -> diagram.all(CallActivity.class))
+                    .map(CallActivity::getCalledElement)
+                    .toList();
+        });
+        List<DiagramDifference> differences = edited.stream()
+                .flatMap(copy -> DiagramDifference.between(restored.getOrDefault(copy.id(), copy), copy).stream())
+                .toList();
+        return new DrawnRunbook(
+                outline, ActCollector.collect(runbook, restored, contents).acts(), differences);
+    }
+
+    /** Each shipped process has a file of its own, named after its id. */
+    private static String fileOf(String process) {
+        return process + ".bpmn";
+    }
+}

@@ -1,0 +1,47 @@
+package io.quiesce.runbooks.rules.model;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * One fault of a deployment, which may cause several breaches. For example, a missing form is reported at each task
+ * that uses it.
+ *
+ * @param places at least one breach, all with the same problem
+ */
+public record DeploymentFault(List<Breach> places) {
+
+    public DeploymentFault {
+        places = List.copyOf(places);
+    }
+
+    /** Groups the breaches that have the same rule, problem and remedy. Keeps their order. */
+    public static List<DeploymentFault> behind(List<Breach> breaches) {
+        Map<List<Object>, List<Breach>> byCause = breaches.stream()
+                .collect(Collectors.groupingBy(
+                        breach -> List.of(breach.rule(), breach.problem(), breach.remedy()),
+                        LinkedHashMap::new,
+                        Collectors.toList()));
+        return byCause.values().stream().map(DeploymentFault::new).toList();
+    }
+
+    /** Describes the fault to the editor, in one line. */
+    public String sentence() {
+        Breach first = places.get(0);
+        return "%s [%s]: %s %s"
+                .formatted(where(), first.rule().id(), first.problem(), first.remedy())
+                .strip();
+    }
+
+    private String where() {
+        Map<String, String> byFile = new LinkedHashMap<>();
+        for (Breach place : new LinkedHashSet<>(places)) {
+            String soFar = byFile.getOrDefault(place.file(), place.file());
+            byFile.put(place.file(), place.element().isEmpty() ? soFar : soFar + ", " + place.element());
+        }
+        return String.join("; ", byFile.values());
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.runbooks.rules.model;
+
+import io.quiesce.execution.catalogue.StepDescription;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A step in a diagram that changes hosts, or sends them a command written in the diagram.
+ *
+ * @param process the id of its process, which may be a phase of the runbook
+ * @param path the ids of the calls that lead to its process, then the id of its task
+ * @param name the name of its task, or of the call activity if that supplies its inputs
+ * @param inputs the unevaluated inputs, from the task or else from the call of its phase. Those that the step does not
+ *     declare are dropped, because they have no effect
+ * @param after the names of the activities directly before the step; several where paths merge
+ */
+public record DrawnAct(
+        String process,
+        List<String> path,
+        String name,
+        StepDescription step,
+        Map<String, String> inputs,
+        Placement placement,
+        Stage stage,
+        List<String> after) {
+
+    /** Where a step stands relative to the first plan of its run. */
+    public enum Stage {
+        BEFORE_SURVEY,
+        BEFORE_APPROVAL,
+        LATER
+    }
+
+    public DrawnAct {
+        Map<String, String> declared = new HashMap<>(inputs);
+        declared.keySet().removeIf(input -> step.input(input).isEmpty());
+        declared.replaceAll((input, value) -> value.strip());
+        inputs = Map.copyOf(declared);
+        path = List.copyOf(path);
+        after = List.copyOf(after);
+    }
+
+    /** The id of its task. */
+    public String element() {
+        return path.get(path.size() - 1);
+    }
+
+    /** The bean name of the step. */
+    public String bean() {
+        return step.bean();
+    }
+
+    /** Returns an input; an empty text if the diagram does not give it. */
+    public String input(String input) {
+        return inputs.getOrDefault(input, "");
+    }
+
+    /** Returns a copy with the input values of an actual run. */
+    public DrawnAct with(Map<String, String> given) {
+        return new DrawnAct(process, path, name, step, given, placement, stage, after);
+    }
+
+    /** The ids of process and element, which together name a step within a runbook and its phases. */
+    public String qualifiedId() {
+        return process + "/" + element();
+    }
+}

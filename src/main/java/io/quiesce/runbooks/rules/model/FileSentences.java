@@ -1,0 +1,83 @@
+package io.quiesce.runbooks.rules.model;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+
+/** Words the breaches of {@link ReadFiles}. */
+final class FileSentences {
+
+    private static final String SAVE_IT = "Open and save it in Camunda Modeler.";
+
+    private FileSentences() {}
+
+    static Breach foreignEngine(String file, String engine) {
+        return new Breach(
+                file,
+                Rule.UNREADABLE_FILE,
+                "The diagram is made for %s, and this engine reads nothing of its steps, forms and settings."
+                        .formatted(engine),
+                "Draw it in Camunda Modeler as a diagram for Camunda 7.");
+    }
+
+    static Breach documentType(String file) {
+        return new Breach(
+                file,
+                Rule.UNREADABLE_FILE,
+                "It has a document type (<!DOCTYPE …>), which could make Quiesce load other files.",
+                "Delete the document type.");
+    }
+
+    static Breach noDiagram(String file, RuntimeException broken) {
+        return new Breach(file, Rule.UNREADABLE_FILE, "This is no BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
+    }
+
+    static Breach processWithoutId(String file) {
+        return new Breach(
+                file, Rule.UNREADABLE_FILE, "There is a process without an id.", "Give it an id in Camunda Modeler.");
+    }
+
+    static Breach executableUnsaid(String file, String id) {
+        return new Breach(
+                file,
+                id,
+                Rule.UNREADABLE_FILE,
+                "The process does not say whether it is executable: the engine leaves it out today and"
+                        + " reads it after its next start.",
+                "Set 'Executable' of the process, or of its pool; if it is only drawn to be read,"
+                        + " clear it again.");
+    }
+
+    static Breach duplicateProcess(String file, String id, String otherFile) {
+        return new Breach(
+                file,
+                id,
+                Rule.UNREADABLE_FILE,
+                "The file %s holds a process of this id too.".formatted(otherFile),
+                "Leave one of them out, or give one another id.");
+    }
+
+    static Breach elementsWithoutId(String file, String id) {
+        return new Breach(file, id, Rule.UNREADABLE_FILE, "There are elements without an id in this process.", SAVE_IT);
+    }
+
+    static Breach formWithoutId(String file) {
+        return new Breach(
+                file, Rule.UNREADABLE_FILE, "This is no form with an id.", "Create it with Camunda Modeler as a form.");
+    }
+
+    static Breach noForm(String file, JsonProcessingException broken) {
+        return new Breach(
+                file,
+                Rule.UNREADABLE_FILE,
+                "This is no form, by its line %d: %s."
+                        .formatted(broken.getLocation().getLineNr(), broken.getOriginalMessage()),
+                SAVE_IT);
+    }
+
+    private static String causeOf(Throwable broken) {
+        Throwable cause = broken;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return String.valueOf(cause.getMessage());
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.runbooks.rules.model;
+
+import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.execution.catalogue.StepInput;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
+
+/**
+ * The texts that one element gives to a step. The element is the step's task, or a call of the step's phase: some steps
+ * read their inputs from the call, as the editor wrote them.
+ *
+ * @param texts the texts that are not blank, in the file's order
+ */
+public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput, String> texts) {
+
+    public static Stream<GivenInputs> in(Contents contents) {
+        return contents.stepTasks().flatMap(use -> {
+            Map<StepInput, String> ofTask = use.filledInputs();
+            GivenInputs own = new GivenInputs(new Located<>(use.diagram(), use.task()), use.step(), ofTask);
+            Stream<GivenInputs> ofCalls = use.step().inputs().stream().noneMatch(StepInput::ofCall)
+                    ? Stream.empty()
+                    : contents.callsOf(use.diagram()).stream().map(call -> ofCall(call, use.step(), ofTask));
+            return Stream.concat(Stream.of(own), ofCalls);
+        });
+    }
+
+    private static GivenInputs ofCall(Located<CallActivity> call, StepDescription step, Map<StepInput, String> ofTask) {
+        Map<StepInput, String> texts = new LinkedHashMap<>();
+        Diagram.extensions(call.element(), CamundaIn.class).forEach(in -> {
+            String text = in.getCamundaSource() == null
+                    ? in.getCamundaSourceExpression()
+                    : "${" + in.getCamundaSource() + "}";
+            step.input(String.valueOf(in.getCamundaTarget()))
+                    .filter(input -> input.ofCall() && (input.variable() || !ofTask.containsKey(input)))
+                    .filter(input -> text != null && !text.isBlank())
+                    .ifPresent(input -> texts.put(input, text));
+        });
+        return new GivenInputs(call, step, texts);
+    }
+
+    public boolean isOfCall() {
+        return where.element() instanceof CallActivity;
+    }
+
+    /** Returns the inputs that are constants and valid, by name. */
+    public Map<String, String> constants() {
+        Map<String, String> constants = new TreeMap<>();
+        texts.forEach((input, text) -> {
+            if (Expressions.isPlain(text) && input.refusal(text.strip()).isEmpty()) {
+                constants.put(input.name(), text.strip());
+            }
+        });
+        return constants;
+    }
+
+    /** @param why a sentence without its full stop */
+    public Breach refused(String why) {
+        return refused(where, why);
+    }
+
+    public static Breach refused(Located<?> where, String why) {
+        return where.breach(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
+    }
+}

@@ -1,0 +1,178 @@
+package io.quiesce.runbooks.rules.model;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.runbooks.files.DiagramText;
+import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.FileText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.FlowElement;
+import org.camunda.bpm.model.bpmn.instance.Process;
+import org.jspecify.annotations.Nullable;
+import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+
+/**
+ * Parses the diagrams and forms of a deployment. An unreadable file is a breach; the others are still read.
+ *
+ * <p>An unreadable file may contain a process or form that another file refers to. Rules ask {@link #mayHold} so that
+ * they do not report the same fault twice.
+ */
+public final class ReadFiles {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, Diagram> diagrams = new TreeMap<>();
+    private final Map<String, Element> roots = new TreeMap<>();
+    private final Map<String, ParsedForm> forms = new TreeMap<>();
+    private final Map<String, String> notExecutable = new TreeMap<>();
+    private final Map<String, String> unread = new TreeMap<>();
+    private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
+    private final WorkBudget budget;
+    private final List<Breach> breaches = new ArrayList<>();
+
+    public ReadFiles(Submission submission, WorkBudget budget) {
+        this.budget = budget;
+        submission.files().forEach((file, content) -> {
+            read(file, content);
+            if (breaches.stream().anyMatch(breach -> breach.file().equals(file))) {
+                unread.put(file, content.text());
+            }
+        });
+        diagrams.values().forEach(diagram -> diagram.all(CallActivity.class).forEach(call -> calls.computeIfAbsent(
+                        String.valueOf(call.getCalledElement()), any -> new ArrayList<>())
+                .add(new Located<>(diagram, call))));
+    }
+
+    /** The executable processes, by id. */
+    public Map<String, Diagram> diagrams() {
+        return diagrams;
+    }
+
+    WorkBudget budget() {
+        return budget;
+    }
+
+    /** Returns the call activities that call a process. */
+    List<Located<CallActivity>> callsOf(String process) {
+        return calls.getOrDefault(process, List.of());
+    }
+
+    /** The root element of each readable diagram, by file name. */
+    public Map<String, Element> roots() {
+        return roots;
+    }
+
+    /** The forms, by their own id. */
+    Map<String, ParsedForm> forms() {
+        return forms;
+    }
+
+    /** Returns the file of each non-executable process, by process id. */
+    public Map<String, String> notExecutable() {
+        return notExecutable;
+    }
+
+    public List<Breach> breaches() {
+        return breaches;
+    }
+
+    /** Whether an unreadable file mentions this id, or is named after it. */
+    public boolean mayHold(String id) {
+        unread.values().forEach(text -> budget.spend(text.length() / 16));
+        return unread.entrySet().stream()
+                .anyMatch(file -> stem(file.getKey()).equals(id) || Expressions.quotes(file.getValue(), id));
+    }
+
+    private static String stem(String file) {
+        return file.substring(file.lastIndexOf('/') + 1).replaceFirst("\\..*$", "");
+    }
+
+    private void read(String file, FileText content) {
+        FileKind kind = FileKind.of(file, content.text());
+        if (kind == FileKind.OTHER) {
+            return;
+        }
+        if (content.fault().isPresent()) {
+            FileText.DecodingFault fault = content.fault().get();
+            breaches.add(new Breach(file, Rule.UNREADABLE_FILE, fault.problem(), fault.remedy()));
+        } else if (kind == FileKind.DIAGRAM) {
+            readDiagram(file, content.text());
+        } else {
+            readForm(file, content.text());
+        }
+    }
+
+    private void readDiagram(String file, String text) {
+        Optional<String> engine = ForeignEngine.of(text);
+        if (engine.isPresent()) {
+            breaches.add(FileSentences.foreignEngine(file, engine.get()));
+            return;
+        }
+        if (DiagramText.hasDocumentType(text)) {
+            breaches.add(FileSentences.documentType(file));
+            return;
+        }
+        BpmnModelInstance model;
+        try {
+            model = DiagramText.read(text);
+        } catch (RuntimeException broken) {
+            breaches.add(FileSentences.noDiagram(file, broken));
+            return;
+        }
+        Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
+        roots.put(file, root);
+        model.getModelElementsByType(Process.class).forEach(process -> readProcess(file, process, root));
+    }
+
+    private void readProcess(String file, Process process, Element root) {
+        @Nullable String id = process.getId();
+        @Nullable String executable = process.getAttributeValue("isExecutable");
+        if ("false".equals(executable)) {
+            notExecutable.put(String.valueOf(id), file);
+        } else if (id == null) {
+            breaches.add(FileSentences.processWithoutId(file));
+        } else if (executable == null) {
+            breaches.add(FileSentences.executableUnsaid(file, id));
+        } else if (diagrams.containsKey(id)) {
+            breaches.add(
+                    FileSentences.duplicateProcess(file, id, diagrams.get(id).file()));
+        } else {
+            Element xml = Expressions.childrenOf(root).stream()
+                    .filter(child -> id.equals(child.getAttribute("id")))
+                    .findFirst()
+                    .orElse(root);
+            keep(file, new Diagram(file, process, xml, budget));
+        }
+    }
+
+    private void keep(String file, Diagram diagram) {
+        if (diagram.all(FlowElement.class).anyMatch(element -> element.getId() == null)) {
+            breaches.add(FileSentences.elementsWithoutId(file, diagram.id()));
+        } else {
+            diagrams.put(diagram.id(), diagram);
+        }
+    }
+
+    private void readForm(String file, String text) {
+        try {
+            JsonNode schema = JSON.readTree(text);
+            String id = schema.path("id").asText();
+            if (id.isEmpty()) {
+                breaches.add(FileSentences.formWithoutId(file));
+            } else {
+                forms.put(id, ParsedForm.of(file, id, schema));
+            }
+        } catch (JsonProcessingException broken) {
+            breaches.add(FileSentences.noForm(file, broken));
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.quiesce.runbooks.rules.paths;
+
+import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.execution.catalogue.StepOrder;
+import io.quiesce.runbooks.rules.checks.Outcomes;
+import io.quiesce.runbooks.rules.checks.ProcessRules;
+import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.StepTask;
+import io.quiesce.runbooks.rules.model.WorkBudget;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
+
+/**
+ * Checks that each step comes after its prerequisites, and is followed by the steps that it owes. This must hold on
+ * every path through the runbook and its phases.
+ */
+public final class Safety {
+
+    /** Rules that other classes check, and whose breach sends a run along unintended paths. */
+    private static final Set<Rule> MISLEADING = EnumSet.of(
+            Rule.BROKEN_EXPRESSION,
+            Rule.UNDEFINED_VARIABLE,
+            Rule.MISSING_PARAMETER,
+            Rule.REFUSED_VALUE,
+            Rule.UNKNOWN_OUTCOME,
+            Rule.ABANDONMENT_IGNORED,
+            Rule.CHOICES_NOT_OFFERED,
+            Rule.FOREIGN_CODE);
+
+    private final Contents contents;
+    private final PathEffects effects;
+    private final AnswerDestinations answers;
+    private final Walk walk;
+    private final Set<Breach> breaches = new LinkedHashSet<>();
+    private final Set<OrderedVisit> orderedVisits = new LinkedHashSet<>();
+
+    /** The confirmation tasks that a run can reach although nobody has requested force. */
+    private final Map<UserTask, Diagram> unrequested = new LinkedHashMap<>();
+
+    /** A step, reached with one value of its {@code inOrder} input. The path has the earlier values. */
+    private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
+
+    private Safety(Contents contents, List<Breach> broken) {
+        this.contents = contents;
+        this.effects = new PathEffects(contents);
+        this.answers = new AnswerDestinations(contents);
+        this.walk = new Walk(contents, effects, this::checkElement, broken);
+    }
+
+    /**
+     * If the walk reaches its limit, returns only that breach: what an unfinished walk has found may be wrong.
+     *
+     * @param others the breaches of other rules, whose consequences are not reported again
+     */
+    public static List<Breach> of(Contents contents, List<Breach> others) {
+        List<Breach> broken = others.stream()
+                .filter(breach -> MISLEADING.contains(breach.rule()))
+                .toList();
+        return new Safety(contents, broken).check();
+    }
+
+    private List<Breach> check() {
+        for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
+            try {
+                follow(runbook);
+            } catch (WorkBudget.Exhausted exhausted) {
+                return List.of(SafetySentences.tooManyPaths(runbook));
+            }
+        }
+        checkOrder();
+        checkConfirmations();
+        walk.standstills().forEach((gateway, diagram) -> breaches.add(SafetySentences.standstill(diagram, gateway)));
+        breaches.addAll(answers.breaches());
+        return List.copyOf(breaches);
+    }
+
+    private void follow(Diagram runbook) {
+        List<StepTask> steps = contents.reachedFrom(runbook).stream()
+                .flatMap(diagram -> contents.stepsOf(diagram).stream())
+                .toList();
+        boolean makesPlan = steps.stream().map(StepTask::step).anyMatch(PathEffects::isSurvey);
+        boolean hasApproval = contents.reachedFrom(runbook).stream()
+                .flatMap(diagram -> diagram.all(UserTask.class))
+                .anyMatch(task -> DrawnQuestion.of(task).isApproval());
+        List<Path> ends = walk.from(runbook, effects.start(makesPlan, hasApproval));
+        for (StepTask use : steps) {
+            Collection<String> owed = use.step().order().owes();
+            if (!owed.isEmpty()
+                    && lacks(ends, PathEffects.settledFact(use.step().bean()))) {
+                breaches.add(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
+            }
+        }
+        if (lacks(ends, PathEffects.NOTHING_IN_FLIGHT)) {
+            breaches.add(SafetySentences.abortWithoutCleanUp(runbook));
+        }
+    }
+
+    private static boolean lacks(List<Path> ends, String fact) {
+        return ends.stream().anyMatch(end -> !end.has(fact));
+    }
+
+    private void checkElement(Diagram diagram, FlowNode node, Path path) {
+        answers.ledTo(diagram, node, path);
+        boolean isDoneAtOnce = Diagram.loops(node).anyMatch(loop -> !loop.isSequential());
+        if (isDoneAtOnce && effects.isInOrder(diagram, node)) {
+            breaches.add(SafetySentences.allAtOnce(diagram, node));
+        }
+        if (node instanceof ServiceTask task) {
+            contents.step(task).ifPresent(step -> checkStep(diagram, task, step, path));
+        } else if (node instanceof UserTask task) {
+            checkQuestion(diagram, task, path);
+        } else if (node instanceof EndEvent end) {
+            checkEnd(diagram, end, path);
+        }
+    }
+
+    private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
+        StepOrder order = step.order();
+        boolean mayRun = isChangeOfEditor(task, step)
+                ? path.has(Path.APPROVED) || path.has(PathEffects.NO_APPROVAL)
+                : !order.plan() || (path.has(Path.APPROVED) && path.has(PathEffects.SURVEYED));
+        if (!mayRun) {
+            breaches.add(SafetySentences.notApproved(diagram, task));
+        }
+        if (order.force().isPresent()
+                && !path.has(StepOrder.FORCE + order.force().get())) {
+            breaches.add(
+                    SafetySentences.notConfirmed(diagram, task, order.force().get()));
+        }
+        order.needs().stream()
+                .filter(need -> need.stream().noneMatch(path::has))
+                .forEach(need -> breaches.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
+        effects.choice(task, path, walk.values())
+                .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
+    }
+
+    /** Whether the task may run a command of the editor's own that changes something. An expression may say yes. */
+    private static boolean isChangeOfEditor(ServiceTask task, StepDescription step) {
+        if (step.input("acts").isEmpty()) {
+            return step.sendsCommand() && step.destructive();
+        }
+        CamundaInputParameter acts = Diagram.inputs(task).get("acts");
+        return acts != null && !Set.of("", "no").contains(acts.getTextContent().strip());
+    }
+
+    private void checkQuestion(Diagram diagram, UserTask task, Path path) {
+        if (DrawnQuestion.of(task).isConfirmation() && path.asked() == null && !path.passedUnpredictableElement()) {
+            unrequested.put(task, diagram);
+        }
+        if (DrawnQuestion.of(task).isApproval() && !path.has(PathEffects.SURVEYED) && !path.has(PathEffects.NO_PLAN)) {
+            breaches.add(SafetySentences.approvalBeforeSurvey(diagram, task));
+        }
+    }
+
+    /** A phase must not end with the outcome "done" when its own probe last found the work unfinished. */
+    private void checkEnd(Diagram diagram, EndEvent end, Path path) {
+        if (path.passedUnpredictableElement()
+                || diagram.isStartable()
+                || !Outcomes.value(end).equals(Optional.of("done"))) {
+            return;
+        }
+        contents.stepsOf(diagram).stream()
+                .map(StepTask::step)
+                .filter(step -> step.order().doneWhen().isPresent())
+                // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
+                .filter(step -> step.order().owes().isEmpty())
+                .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
+                .forEach(step -> breaches.add(SafetySentences.doneUnseen(diagram, end, step)));
+    }
+
+    /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
+    private void checkConfirmations() {
+        Set<String> refused = breaches.stream()
+                .filter(breach -> breach.rule() == Rule.FORCE_NOT_CONFIRMED)
+                .map(Breach::file)
+                .collect(Collectors.toSet());
+        unrequested.forEach((task, diagram) -> {
+            if (!refused.contains(diagram.file())) {
+                breaches.add(SafetySentences.nothingToConfirm(diagram, task));
+            }
+        });
+    }
+
+    /** Reports choices that run out of order. Ignores an earlier choice that no path uses. */
+    private void checkOrder() {
+        Set<String> taken =
+                orderedVisits.stream().map(visit -> visit.choice().fact()).collect(Collectors.toSet());
+        orderedVisits.forEach(visit -> visit.choice().earlier().stream()
+                .filter(earlier ->
+                        taken.contains(earlier.fact()) && !visit.path().has(earlier.fact()))
+                .forEach(earlier -> breaches.add(
+                        SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier))));
+    }
+
+    private String stepNames(Collection<String> beans) {
+        List<String> names = new ArrayList<>();
+        for (String bean : new TreeSet<>(beans)) {
+            Optional<StepDescription> step = contents.steps().find(bean);
+            names.add(step.map(StepDescription::name).orElse(bean.replace(StepOrder.FORCE, "")));
+        }
+        return String.join("' or '", names);
+    }
+}

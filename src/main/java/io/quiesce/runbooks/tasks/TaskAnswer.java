@@ -1,0 +1,125 @@
+package io.quiesce.runbooks.tasks;
+
+import io.quiesce.database.TransientErrors;
+import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.runbooks.questions.ShownValues;
+import io.quiesce.runbooks.questions.TaskRights;
+import io.quiesce.runbooks.questions.TaskRun;
+import io.quiesce.runbooks.refusals.DecisionTooLate;
+import io.quiesce.runbooks.refusals.RequestRefused;
+import io.quiesce.transcript.Transcript;
+import jakarta.ws.rs.core.Response.Status;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.exception.NullValueException;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.interceptor.CommandExecutor;
+import org.camunda.bpm.engine.impl.persistence.entity.HistoricTaskInstanceEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A person's answer at one task. No claim is needed: the same transaction assigns the task to the person.
+ *
+ * <p>A run goes on while its questions are open, so a step may move its token or close the question concurrently. The
+ * engine then rolls back one of the two transactions, with an error that depends on the database. An answer that was
+ * rolled back is retried, and counts if the task is still open.
+ */
+final class TaskAnswer {
+
+    private static final int TRIES = 10;
+
+    private final CommandExecutor engine;
+    private final Supplier<Transcript> transcript;
+    private final String taskId;
+    private final Map<String, @Nullable Object> answer;
+
+    /** @param answer the variables that the person sends; null if there are none */
+    TaskAnswer(
+            CommandExecutor engine,
+            Supplier<Transcript> transcript,
+            String taskId,
+            @Nullable Map<String, @Nullable Object> answer) {
+        this.engine = engine;
+        this.transcript = transcript;
+        this.taskId = taskId;
+        this.answer = answer == null ? Map.of() : answer;
+    }
+
+    /**
+     * Submits the answer, and retries after a race.
+     *
+     * @param giving the engine call that completes the task, in one transaction
+     * @throws RequestRefused if the answer breaks the {@link AnswerRule}
+     * @throws DecisionTooLate if the task has ended, or if the last try also lost a race
+     */
+    <T> T give(Supplier<T> giving) {
+        engine.execute(this::checkFields);
+        for (int tried = 1; ; tried++) {
+            try {
+                return engine.execute(context -> {
+                    prepare(context);
+                    return giving.get();
+                });
+            } catch (NullValueException noTask) {
+                refuseIfOver(noTask);
+                throw noTask;
+            } catch (RuntimeException problem) {
+                if (!TransientErrors.isRace(problem)) {
+                    throw problem;
+                }
+                if (tried == TRIES) {
+                    throw new DecisionTooLate("The run moves on just now; answer again.", problem);
+                }
+                LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
+            }
+        }
+    }
+
+    private @Nullable Void checkFields(CommandContext context) {
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        if (task != null && task.getTaskDefinition() != null && context.getAuthenticatedUserId() != null) {
+            TaskRights.require(task, context);
+            Set<String> fields = TaskForm.of(task).map(TaskForm::fields).orElse(Set.of());
+            AnswerRule.refusal(task.getName(), fields, answer).ifPresent(why -> {
+                throw new RequestRefused(Status.BAD_REQUEST, TaskRun.of(task), why);
+            });
+        }
+        return null;
+    }
+
+    private void prepare(CommandContext context) {
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        if (task == null) {
+            return;
+        }
+        String person = context.getAuthenticatedUserId();
+        if (person != null && !person.equals(task.getAssignee())) {
+            // another person's claim must not block the run; the transcript notes from whom the task was taken
+            new TaskHandover(taskId, person, transcript).execute(context);
+        }
+        ShownValues.saveEvidence(task, answer.keySet());
+    }
+
+    /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */
+    private void refuseIfOver(NullValueException noTask) {
+        engine.execute(context -> {
+            HistoricTaskInstanceEntity task =
+                    context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(taskId);
+            if (task != null && task.getEndTime() != null) {
+                throw new DecisionTooLate(tooLateSentence(task), task.getRootProcessInstanceId(), noTask);
+            }
+            return null;
+        });
+    }
+
+    private static String tooLateSentence(HistoricTaskInstanceEntity task) {
+        String why = TaskEntity.DELETE_REASON_COMPLETED.equals(task.getDeleteReason())
+                ? "it has been answered already"
+                : "the run does not wait for an answer any more";
+        return "The task '%s' is over: %s. This answer does not count.".formatted(task.getName(), why);
+    }
+}

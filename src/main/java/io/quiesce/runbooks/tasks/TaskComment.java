@@ -1,0 +1,65 @@
+package io.quiesce.runbooks.tasks;
+
+import io.quiesce.runbooks.questions.TaskRights;
+import io.quiesce.runbooks.questions.TaskRun;
+import io.quiesce.runbooks.refusals.RequestRefused;
+import io.quiesce.transcript.Transcript;
+import jakarta.ws.rs.core.Response.Status;
+import java.util.Objects;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a person's comment on a task to the run's notes, where it can be read and searched. The engine shows comments
+ * only at the task, which disappears once it is answered.
+ */
+final class TaskComment {
+
+    /** The most characters of a comment. Leaves room in a note for the names of the person and the task. */
+    static final int LONGEST = 3_400;
+
+    private TaskComment() {}
+
+    /** Allows comments and attachments only from people who may answer the task. The engine has no such check. */
+    static @Nullable Void checkRight(String taskId, CommandContext context) {
+        String person = context.getAuthenticatedUserId();
+        if (person == null) {
+            return null;
+        }
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        if (task == null) {
+            throw new RequestRefused(Status.CONFLICT, "This task is over, and takes no remarks any more.");
+        }
+        if (!TaskRights.mayWork(task, context)) {
+            throw new RequestRefused(
+                    Status.FORBIDDEN,
+                    TaskRun.of(task),
+                    "%s may not answer the task '%s', and so may not comment on it either."
+                            .formatted(person, task.getName()));
+        }
+        return null;
+    }
+
+    /**
+     * Does nothing if the task belongs to no run, or does not exist. The engine reports a missing task itself.
+     *
+     * @throws RequestRefused if the comment is too long
+     */
+    static void copyTo(Transcript transcript, String taskId, String text, CommandContext context) {
+        TaskEntity task = context.getTaskManager().findTaskById(taskId);
+        String rootId = task == null ? "" : TaskRun.of(task);
+        if (task == null || rootId.isEmpty()) {
+            return;
+        }
+        if (text.length() > LONGEST) {
+            throw new RequestRefused(
+                    Status.BAD_REQUEST,
+                    rootId,
+                    "The comment has %d characters, expected %d at the most.".formatted(text.length(), LONGEST));
+        }
+        String name = Objects.requireNonNullElse(task.getName(), task.getTaskDefinitionKey());
+        String person = Objects.requireNonNullElse(context.getAuthenticatedUserId(), "");
+        transcript.note(rootId, person, "%s on the task '%s': %s".formatted(person, name, text));
+    }
+}

@@ -1,0 +1,69 @@
+package io.quiesce.runs.control;
+
+import io.quiesce.execution.Work;
+import io.quiesce.lease.Leases;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.RunSentences;
+import io.quiesce.runs.visitor.Visitor;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Explains why an ended run still holds its cluster: an effect is unknown, or the clean-up is unfinished. Releases the
+ * cluster for an administrator who has inspected it, unless the clean-up is still at work.
+ */
+@Component
+public final class KeptCluster {
+
+    private static final Logger log = LoggerFactory.getLogger(KeptCluster.class);
+
+    private final Leases leases;
+    private final Work work;
+    private final TransactionTemplate transaction;
+
+    KeptCluster(Leases leases, Work work, PlatformTransactionManager transactions) {
+        this.leases = leases;
+        this.work = work;
+        this.transaction = new TransactionTemplate(transactions);
+    }
+
+    /**
+     * Returns why the lease outlasts the run; empty if the cluster is free or just held by an active run.
+     *
+     * @param goesOn whether the run is still active
+     */
+    public Optional<KeptReason> reason(String rootId, boolean goesOn) {
+        if (leases.isEffectUnknown(rootId)) {
+            return Optional.of(KeptReason.unknown);
+        }
+        if (goesOn || leases.ofRunIfAny(rootId).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(work.isStuck(rootId) ? KeptReason.stuck : KeptReason.cleaning);
+    }
+
+    /**
+     * @param reason what was seen on the cluster, in the person's words
+     * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
+     */
+    public void giveBack(String rootId, Visitor visitor, @Nullable String reason) {
+        visitor.require(Privilege.GIVE_BACK);
+        String why = RunAbort.requireReason(reason, RunSentences.GIVING_BACK_NEEDS_REASON);
+        boolean given = Boolean.TRUE.equals(transaction.execute(status -> {
+            if (work.giveUpBeside(rootId)) {
+                leases.keepAsEffectUnknown(rootId);
+            }
+            return leases.free(rootId, visitor.person(), why);
+        }));
+        if (!given) {
+            throw RunRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);
+        }
+        log.info("the cluster of run {} was given back by {}", rootId, visitor.person());
+    }
+}

@@ -1,0 +1,203 @@
+package io.quiesce.runs.control;
+
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.runs.search.LastRuns;
+import io.quiesce.transcript.NeededRuns;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.List;
+import java.util.Set;
+import org.camunda.bpm.engine.HistoryService;
+import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Removes runs that ended long ago, if a setting asks for it.
+ *
+ * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. These runs
+ * stay, however old they are:
+ *
+ * <ul>
+ *   <li>one that is active, holds its cluster, or still has work to do;
+ *   <li>one whose records a later run reads, see {@link NeededRuns};
+ *   <li>the one that determines a cluster's state on the front page, see {@link LastRuns}.
+ * </ul>
+ */
+@Component
+final class OldRuns {
+
+    /** The tables that hold a run's evidence by root id. Tables that others refer to come last. */
+    static final List<String> EVIDENCE = List.of(
+            "run_word",
+            "sample",
+            "decision",
+            "path",
+            "note",
+            "plan",
+            "shutdown_record",
+            "health_record",
+            "rabbit_record",
+            "leave_record",
+            "drawn_record",
+            "bug_report_log",
+            "bug_report",
+            "aborted_run",
+            "deleted_history",
+            "object_list",
+            "debt",
+            "force_to_confirm",
+            "point_of_no_return",
+            "power_before",
+            "notice",
+            "matter",
+            "power_failure_question",
+            "power_failure_run",
+            "command",
+            "work");
+
+    private static final String OF_COMMANDS = "command_no in (select no from command where root_id = ?)";
+
+    /** Spares the machine last approved for each node, because the next plan compares the node with it. */
+    private static final String OUTDATED_MACHINES =
+            """
+            root_id = ? and (approved_at is null or exists (
+                select 1 from machine later
+                where later.cluster = machine.cluster and later.node = machine.node
+                  and later.approved_at > machine.approved_at))""";
+
+    /** The batch size. The next scheduled pass removes more runs. */
+    private static final int AT_ONCE = 500;
+
+    private static final Logger log = LoggerFactory.getLogger(OldRuns.class);
+
+    private final RunsSettings settings;
+    private final ObjectProvider<NeededRuns> needed;
+    private final LastRuns lastRuns;
+    private final HistoryService history;
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    OldRuns(
+            RunsSettings settings,
+            ObjectProvider<NeededRuns> needed,
+            LastRuns lastRuns,
+            HistoryService history,
+            JdbcClient jdbc,
+            PlatformTransactionManager transactions,
+            Clock clock) {
+        this.settings = settings;
+        this.needed = needed;
+        this.lastRuns = lastRuns;
+        this.history = history;
+        this.jdbc = jdbc;
+        this.transaction = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
+    void look() {
+        Duration keepFor = settings.keepFor();
+        if (keepFor == null) {
+            return;
+        }
+        try {
+            int removed = remove(Instant.now(clock).minus(keepFor));
+            if (removed > 0) {
+                log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
+            }
+        } catch (RuntimeException e) {
+            // the package work already logs a database outage, once
+            if (DatabaseTrouble.of(e).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Removes the runs that ended before the given time, the oldest first, and the refused attempts before it.
+     *
+     * @return the number of runs removed
+     */
+    int remove(Instant before) {
+        Set<String> stay = lastRuns.ids();
+        needed.stream().forEach(runs -> stay.addAll(runs.now()));
+        int removed = 0;
+        for (String run : candidates(before, AT_ONCE + stay.size())) {
+            if (!stay.contains(run) && Boolean.TRUE.equals(transaction.execute(status -> remove(run)))) {
+                removed++;
+            }
+        }
+        delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
+        return removed;
+    }
+
+    private List<String> candidates(Instant before, int atMost) {
+        List<String> candidates = new ArrayList<>();
+        history.createHistoricProcessInstanceQuery()
+                .rootProcessInstances()
+                .finishedBefore(Date.from(before))
+                .orderByProcessInstanceEndTime()
+                .asc()
+                .listPage(0, atMost)
+                .forEach(root -> candidates.add(root.getId()));
+        // the history alone may have been deleted with a deployment
+        candidates.addAll(jdbc.sql(
+                        """
+                        select w.root_id from work w
+                        where not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = w.root_id)
+                        group by w.root_id
+                        having max(w.created_at) < ?
+                        fetch first %d rows only"""
+                                .formatted(atMost))
+                .param(before.atOffset(ZoneOffset.UTC))
+                .query(String.class)
+                .list());
+        return candidates;
+    }
+
+    /** Removes a run completely. Returns false if the run still has a lease, an execution or unfinished work. */
+    private boolean remove(String run) {
+        if (isInUse(run)) {
+            return false;
+        }
+        List<String> instances = history.createHistoricProcessInstanceQuery().rootProcessInstanceId(run).list().stream()
+                .map(HistoricProcessInstance::getId)
+                .toList();
+        if (!instances.isEmpty()) {
+            history.deleteHistoricProcessInstancesBulk(instances);
+        }
+        // the engine does not delete the user operation log with the history
+        delete("ACT_HI_OP_LOG", "ROOT_PROC_INST_ID_ = ?", run);
+        delete("command_output", OF_COMMANDS, run);
+        delete("unread_command", OF_COMMANDS, run);
+        EVIDENCE.forEach(table -> delete(table, "root_id = ?", run));
+        delete("machine", OUTDATED_MACHINES, run);
+        return true;
+    }
+
+    private boolean isInUse(String run) {
+        String uses =
+                """
+                select (select count(*) from lease where root_id = :run)
+                     + (select count(*) from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :run)
+                     + (select count(*) from work where root_id = :run
+                        and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""";
+        return jdbc.sql(uses).param("run", run).query(Long.class).single() > 0;
+    }
+
+    private void delete(String table, String condition, Object value) {
+        jdbc.sql("delete from " + table + " where " + condition).param(value).update();
+    }
+}

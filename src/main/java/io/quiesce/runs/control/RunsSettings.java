@@ -1,0 +1,24 @@
+package io.quiesce.runs.control;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * Says how long runs are kept.
+ *
+ * @param keepFor how long after its end a run is removed; null for never. The minimum is a week, because a restart also
+ *     reads the records of shutdowns aborted in the day before the last shutdown
+ */
+@ConfigurationProperties("quiesce.runs")
+record RunsSettings(@Nullable Duration keepFor) {
+
+    private static final Duration LEAST = Duration.ofDays(7);
+
+    RunsSettings {
+        if (keepFor != null && keepFor.compareTo(LEAST) < 0) {
+            throw new IllegalArgumentException(
+                    "quiesce.runs.keep-for is %s, expected %s days or more".formatted(keepFor, LEAST.toDays()));
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.quiesce.runs.control;
+
+import io.quiesce.execution.Work;
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.history.Whereabouts;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.RunSentences;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.ManagementService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Retries everything stuck in a run: failed steps, unusable outcomes, jobs without retries, and the clean-up after a
+ * deletion. The person who asks cannot tell these apart and does not need to.
+ */
+@Component
+public final class StuckRun {
+
+    private static final Logger log = LoggerFactory.getLogger(StuckRun.class);
+
+    private final ManagementService management;
+    private final IdentityService identity;
+    private final RunList runs;
+    private final Whereabouts whereabouts;
+    private final Work work;
+    private final Transcript transcript;
+
+    StuckRun(
+            ManagementService management,
+            IdentityService identity,
+            RunList runs,
+            Whereabouts whereabouts,
+            Work work,
+            Transcript transcript) {
+        this.management = management;
+        this.identity = identity;
+        this.runs = runs;
+        this.whereabouts = whereabouts;
+        this.work = work;
+        this.transcript = transcript;
+    }
+
+    /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
+    public void retry(String rootId, Visitor visitor) {
+        visitor.require(Privilege.RETRY);
+        Visitor.bypassingRights(identity, () -> {
+            List<String> jobs = whereabouts.failedJobs(rootId);
+            if (jobs.isEmpty() && !work.isStuck(rootId)) {
+                throw runs.instances(rootId, 1).isEmpty()
+                        ? RunRefused.unknown("run", rootId)
+                        : RunRefused.notNow(RunSentences.NOTHING_STUCK);
+            }
+            transcript.note(rootId, "%s had what was stuck tried again.".formatted(visitor.person()));
+            if (!jobs.isEmpty()) {
+                // only one attempt, so that the person sees the result at once
+                management.setJobRetries(jobs, 1);
+            }
+            work.retryAll(rootId);
+            return rootId;
+        });
+        log.info("what was stuck in run {} is tried again for {}", rootId, visitor.person());
+    }
+}

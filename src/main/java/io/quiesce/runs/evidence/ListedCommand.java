@@ -1,0 +1,38 @@
+package io.quiesce.runs.evidence;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One command line on one node.
+ *
+ * @param stepName the step's label in the diagram
+ * @param input null if it was given nothing to read
+ * @param millis how long it took; null while it is not over
+ * @param outcome how it ended; null while it is not known
+ * @param exit the exit code, if it answered with one
+ */
+public record ListedCommand(
+        long no,
+        String step,
+        String stepName,
+        String node,
+        String kind,
+        String line,
+        @Nullable InputDigest input,
+        String person,
+        Instant sent,
+        @Nullable Instant ended,
+        @Nullable Long millis,
+        @Nullable String outcome,
+        @Nullable Integer exit,
+        String detail,
+        @Nullable ListedOutput out,
+        @Nullable ListedOutput err) {
+
+    ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
+        return new ListedCommand(
+                no, step, stepName, node, kind, line, input, person, sent, ended, millis, outcome, exit, detail, out,
+                err);
+    }
+}

@@ -1,0 +1,3 @@
+package io.quiesce.runs.history;
+
+record FlowCount(String id, long times) {}

@@ -1,0 +1,288 @@
+package io.quiesce.runs.history;
+
+import io.quiesce.plan.Debt;
+import io.quiesce.runbooks.UndrawnAbort;
+import io.quiesce.runbooks.deploy.DeletedHistory;
+import io.quiesce.runbooks.deploy.DeletedInstance;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.transcript.AbortedRuns;
+import io.quiesce.transcript.Debts;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.HistoryService;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.history.HistoricProcessInstance;
+import org.camunda.bpm.engine.history.HistoricTaskInstance;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Reads runs and their key facts from the engine's history. Thread-safe.
+ *
+ * <p>Cluster and reason come from the start values, the node from the business key, and the outcome from the end event.
+ * Current variables are not used, because a user who completes a task can overwrite them.
+ */
+@Component
+public final class RunList {
+
+    public static final int MOST_INSTANCES = 200;
+
+    private final HistoryService history;
+    private final IdentityService identity;
+    private final AbortedRuns aborted;
+    private final Debts debts;
+    private final DeletedHistory deleted;
+    private final JdbcClient jdbc;
+
+    RunList(
+            HistoryService history,
+            IdentityService identity,
+            AbortedRuns aborted,
+            Debts debts,
+            DeletedHistory deleted,
+            JdbcClient jdbc) {
+        this.history = history;
+        this.identity = identity;
+        this.aborted = aborted;
+        this.debts = debts;
+        this.deleted = deleted;
+        this.jdbc = jdbc;
+    }
+
+    /** The facts of these runs, in this order; one that does not exist is left out. */
+    public List<RunFacts> facts(List<String> ids) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        Map<String, HistoricProcessInstance> roots = new HashMap<>();
+        var query = history.createHistoricProcessInstanceQuery().processInstanceIds(Set.copyOf(ids));
+        Visitor.bypassingRights(identity, () -> query.listPage(0, ids.size()))
+                .forEach(root -> roots.put(root.getId(), root));
+        return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
+    }
+
+    public Optional<RunFacts> find(String rootId) {
+        return facts(List.of(rootId)).stream().findFirst();
+    }
+
+    public Map<String, RunFacts> factsById(Stream<String> ids) {
+        return facts(ids.distinct().toList()).stream().collect(Collectors.toMap(RunFacts::id, run -> run));
+    }
+
+    /** Returns the first process instances of a run, the root first; empty if there is no such run. */
+    public List<HistoricProcessInstance> instances(String rootId, int atMost) {
+        var query = history.createHistoricProcessInstanceQuery()
+                .rootProcessInstanceId(rootId)
+                .orderByProcessInstanceStartTime()
+                .asc();
+        if (rootOf(rootId).isEmpty()) {
+            // the phases of a run may outlive its own history, and must not pass for the run
+            return List.of();
+        }
+        return Visitor.bypassingRights(identity, () -> query.listPage(0, atMost)).stream()
+                .sorted(Comparator.comparing(instance -> !instance.getId().equals(rootId)))
+                .toList();
+    }
+
+    /** Returns the refusal for a run that cannot be read, which names its deletion if there was one. */
+    public RunRefused unknown(String runId) {
+        return deleted.of(runId).stream()
+                .filter(DeletedInstance::isRun)
+                .map(run -> RunRefused.deleted(run.sentence()))
+                .findFirst()
+                .orElseGet(() -> RunRefused.unknown("run", runId));
+    }
+
+    /** Returns a sentence for each phase of a run whose history was deleted. */
+    public List<String> deletedPhases(String runId) {
+        Map<String, String> sentences = deleted.of(runId).stream()
+                .collect(Collectors.toMap(DeletedInstance::instanceId, DeletedInstance::sentence));
+        // earlier releases did not record a deletion
+        return jdbc.sql(
+                        """
+                        select a.CALL_PROC_INST_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_ACTINST a
+                        where a.ROOT_PROC_INST_ID_ = ? and a.CALL_PROC_INST_ID_ is not null
+                        and not exists (select 1 from ACT_HI_PROCINST p where p.ID_ = a.CALL_PROC_INST_ID_)
+                        order by a.START_TIME_""")
+                .param(runId)
+                .query((row, index) -> sentences.getOrDefault(
+                        row.getString(1), "The history of the phase '%s' was deleted.".formatted(row.getString(2))))
+                .list();
+    }
+
+    /** Why the server that a run was to stop stayed on; empty if it did not. */
+    public Optional<String> keptOnlineReason(String rootId) {
+        String sql = "select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'";
+        return jdbc.sql(sql).param(rootId).query(String.class).list().stream()
+                .filter(Objects::nonNull)
+                .findFirst()
+                .filter(reason -> !reason.isEmpty());
+    }
+
+    /** The run that a process instance belongs to, itself or as a called process. */
+    public Optional<String> rootOf(String instanceId) {
+        var query = history.createHistoricProcessInstanceQuery().processInstanceId(instanceId);
+        return Visitor.bypassingRights(identity, () -> Optional.ofNullable(query.singleResult()))
+                .map(HistoricProcessInstance::getRootProcessInstanceId);
+    }
+
+    /** An open or finished user task. */
+    public Optional<HistoricTaskInstance> task(String taskId) {
+        var query = history.createHistoricTaskInstanceQuery().taskId(taskId);
+        return Visitor.bypassingRights(identity, () -> Optional.ofNullable(query.singleResult()));
+    }
+
+    public RunFacts facts(HistoricProcessInstance root) {
+        return factsOf(List.of(root)).get(0);
+    }
+
+    private List<RunFacts> factsOf(List<HistoricProcessInstance> roots) {
+        if (roots.isEmpty()) {
+            return List.of();
+        }
+        List<String> ids = roots.stream().map(HistoricProcessInstance::getId).toList();
+        Map<String, Map<String, String>> startValues = startValues(ids);
+        Map<String, HistoricEnd> ends = ends(ids);
+        aborted.of(ids).forEach((id, abort) -> {
+            String name = "Aborted by %s: %s".formatted(abort.person(), abort.reason());
+            ends.put(id, new HistoricEnd(UndrawnAbort.OUTCOME, name));
+        });
+        Map<String, List<Debt>> owed = debts.of(ids);
+        return roots.stream()
+                .map(root -> facts(
+                        root,
+                        startValues.getOrDefault(root.getId(), Map.of()),
+                        ends.get(root.getId()),
+                        owed.getOrDefault(root.getId(), List.of())))
+                .toList();
+    }
+
+    private static RunFacts facts(
+            HistoricProcessInstance root, Map<String, String> startValues, @Nullable HistoricEnd end, List<Debt> owed) {
+        RunState state = state(root);
+        String businessKey = Objects.requireNonNullElse(root.getBusinessKey(), "");
+        return new RunFacts(
+                root.getId(),
+                runbook(root),
+                startValues.getOrDefault("cluster", businessKey),
+                node(businessKey),
+                Objects.requireNonNullElse(root.getStartUserId(), ""),
+                startValues.getOrDefault("reason", ""),
+                root.getStartTime().toInstant(),
+                root.getEndTime() == null ? null : root.getEndTime().toInstant(),
+                end != null && hasOutcome(state, end) ? end.id() : null,
+                ending(root, state, end, owed),
+                state == RunState.running ? List.of() : owed,
+                state);
+    }
+
+    /** The business key is the cluster, or cluster and node with a slash between; neither name has one. */
+    private static String node(String businessKey) {
+        int slash = businessKey.indexOf('/');
+        return slash < 0 ? "" : businessKey.substring(slash + 1);
+    }
+
+    private static RunState state(HistoricProcessInstance root) {
+        if (root.getEndTime() == null) {
+            return RunState.running;
+        }
+        // REST and Cockpit set "externally terminated"; the Java API sets only a delete reason
+        boolean isDeleted = root.getDeleteReason() != null
+                || HistoricProcessInstance.STATE_EXTERNALLY_TERMINATED.equals(root.getState());
+        return isDeleted ? RunState.deleted : RunState.ended;
+    }
+
+    /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
+    private static boolean hasOutcome(RunState state, HistoricEnd end) {
+        return state == RunState.ended || end.id().equals(UndrawnAbort.OUTCOME);
+    }
+
+    private static @Nullable String ending(
+            HistoricProcessInstance root, RunState state, @Nullable HistoricEnd end, List<Debt> owed) {
+        if (end != null && end.id().equals(UndrawnAbort.OUTCOME)) {
+            return withDebts(end.name(), owed);
+        }
+        return switch (state) {
+            case running -> null;
+            case ended -> withDebts(end == null ? "Ended" : end.name(), owed);
+            case deleted ->
+                withDebts(root.getDeleteReason() == null ? "Deleted" : "Deleted: " + root.getDeleteReason(), owed);
+        };
+    }
+
+    /** Appends the debts. The end's name alone could say "off" and hide that volumes were not flushed. */
+    private static String withDebts(String end, List<Debt> owed) {
+        return Stream.concat(Stream.of(end), owed.stream().map(Debt::phrase)).collect(Collectors.joining(", "));
+    }
+
+    static RunbookVersion runbook(HistoricProcessInstance instance) {
+        String key = instance.getProcessDefinitionKey();
+        String id = instance.getProcessDefinitionId();
+        String name = Objects.requireNonNullElse(instance.getProcessDefinitionName(), key);
+        Integer version = instance.getProcessDefinitionVersion();
+        return new RunbookVersion(id, key, name, version == null ? versionIn(id) : version, version == null);
+    }
+
+    /** Reads the version of a deleted definition from its id, which has the form {@code key:version:number}. */
+    private static int versionIn(String definitionId) {
+        String[] parts = definitionId.split(":", -1);
+        return parts.length == 3 && parts[1].matches("[0-9]{1,9}") ? Integer.parseInt(parts[1]) : 0;
+    }
+
+    private Map<String, Map<String, String>> startValues(Collection<String> ids) {
+        Map<String, Map<String, String>> values = new HashMap<>();
+        // start values carry the id of the process instance as their activity instance id
+        jdbc.sql(
+                        """
+                        select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL
+                        where ACT_INST_ID_ in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
+                        order by TIME_, SEQUENCE_COUNTER_""")
+                .param("ids", ids)
+                .query(row -> {
+                    values.computeIfAbsent(row.getString(1), id -> new HashMap<>())
+                            .putIfAbsent(row.getString(2), row.getString(3));
+                });
+        return values;
+    }
+
+    private record HistoricEnd(String id, String name) {}
+
+    /**
+     * Returns the end event that each run reached. For an interrupted run, such as an aborted one, the engine records
+     * the event sub-process instead. The last end event in the run's history is used then.
+     */
+    private Map<String, HistoricEnd> ends(Collection<String> ids) {
+        Map<String, HistoricEnd> ends = ends(ids, "a.ACT_ID_ = p.END_ACT_ID_");
+        List<String> others = ids.stream().filter(id -> !ends.containsKey(id)).toList();
+        if (!others.isEmpty()) {
+            ends.putAll(ends(others, "p.END_ACT_ID_ is not null"));
+        }
+        return ends;
+    }
+
+    private Map<String, HistoricEnd> ends(Collection<String> ids, String condition) {
+        Map<String, HistoricEnd> ends = new HashMap<>();
+        jdbc.sql(
+                        """
+                        select p.ID_, a.ACT_ID_, coalesce(a.ACT_NAME_, a.ACT_ID_) from ACT_HI_PROCINST p
+                        join ACT_HI_ACTINST a on a.PROC_INST_ID_ = p.ID_ and %s
+                        where p.ID_ in (:ids) and a.ACT_TYPE_ like '%%EndEvent'
+                        order by a.START_TIME_, a.SEQUENCE_COUNTER_"""
+                                .formatted(condition))
+                .param("ids", ids)
+                .query(row -> {
+                    ends.put(row.getString(1), new HistoricEnd(row.getString(2), row.getString(3)));
+                });
+        return ends;
+    }
+}

@@ -1,0 +1,30 @@
+package io.quiesce.runs.history;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The ends of all runbooks, as the latest versions of their diagrams describe them. */
+public record RunbookEnds(List<StartableRunbook> runbooks) {
+
+    /** The end that a run has reached; empty if it has reached none, or its diagram has it no more. */
+    public Optional<RunbookEnd> of(RunFacts run) {
+        return runbooks.stream()
+                .filter(runbook -> runbook.key().equals(run.runbook().key()))
+                .flatMap(runbook -> runbook.ends().stream())
+                .filter(end -> end.id().equals(run.outcome()))
+                .findFirst();
+    }
+
+    /** The runbook that makes sense after a run, if people can start it. */
+    public Optional<NextRunbook> next(RunFacts run) {
+        return of(run).flatMap(this::next);
+    }
+
+    private Optional<NextRunbook> next(RunbookEnd end) {
+        return runbooks.stream()
+                .filter(runbook -> end.next().equals(Optional.of(runbook.key())))
+                .map(runbook ->
+                        new NextRunbook(runbook.key(), end.nextName().orElse(runbook.name()), runbook.purpose()))
+                .findFirst();
+    }
+}

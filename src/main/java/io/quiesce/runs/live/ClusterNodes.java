@@ -1,0 +1,74 @@
+package io.quiesce.runs.live;
+
+import io.quiesce.command.NodePresence;
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.PlannedActs;
+import io.quiesce.lease.Plans;
+import io.quiesce.runs.evidence.DrainChart;
+import io.quiesce.runs.history.RunFacts;
+import io.quiesce.transcript.SeenNodes;
+import io.quiesce.transcript.SeenNodes.LastSighting;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Reports the last known state of the inventory's nodes, and what a run still plans for them. Thread-safe. */
+@Component
+public final class ClusterNodes {
+
+    /** Sightings up to this long after a run's end still belong to the run, because its clean-up comes last. */
+    private static final Duration AFTERWARDS = Duration.ofMinutes(1);
+
+    private final Inventory inventory;
+    private final SeenNodes seen;
+    private final Plans plans;
+    private final PlannedActs acts;
+
+    ClusterNodes(Inventory inventory, SeenNodes seen, Plans plans, PlannedActs acts) {
+        this.inventory = inventory;
+        this.seen = seen;
+        this.plans = plans;
+        this.acts = acts;
+    }
+
+    /** Returns the nodes of each cluster, in inventory order. */
+    public Map<String, List<NodeSeen>> all() {
+        Map<Target, LastSighting> sightings = new HashMap<>();
+        seen.all().forEach(each -> sightings.put(each.target(), each));
+        Map<String, List<NodeSeen>> nodes = new HashMap<>();
+        inventory.clusters().forEach(cluster -> nodes.put(cluster.name(), nodesOf(cluster, sightings)));
+        return nodes;
+    }
+
+    /** Returns the nodes of the run's cluster; empty if a node was probed after the run and its clean-up. */
+    List<NodeSeen> duringOrRightAfter(RunFacts run) {
+        List<NodeSeen> nodes = all().getOrDefault(run.cluster(), List.of());
+        Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(AFTERWARDS);
+        return nodes.stream().anyMatch(node -> node.at() != null && node.at().isAfter(over)) ? List.of() : nodes;
+    }
+
+    /** Maps each node to its remaining work. The map is empty until the plan is approved. */
+    Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
+        return plans.of(rootId)
+                .filter(plan -> plan.approvedBy() != null)
+                .map(plan -> NodesAhead.of(acts.actsOf(plan), nodes, awaited))
+                .orElse(Map.of());
+    }
+
+    private static List<NodeSeen> nodesOf(Cluster cluster, Map<Target, LastSighting> sightings) {
+        return cluster.nodes().stream()
+                .map(node -> {
+                    LastSighting last = sightings.get(new Target(cluster.name(), node.name()));
+                    return last == null
+                            ? new NodeSeen(node.name(), NodePresence.UNKNOWN, null)
+                            : new NodeSeen(node.name(), last.presence(), last.at());
+                })
+                .toList();
+    }
+}

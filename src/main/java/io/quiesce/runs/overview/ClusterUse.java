@@ -1,0 +1,32 @@
+package io.quiesce.runs.overview;
+
+import io.quiesce.lease.Lease;
+import io.quiesce.runs.control.KeptReason;
+import io.quiesce.runs.history.RunFacts;
+import io.quiesce.runs.history.Tone;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run's hold on a cluster.
+ *
+ * @param holder null if the run's history is gone
+ * @param asks whether the run waits for a person
+ * @param kept why the lease outlasts its run; null if it does not
+ */
+record ClusterUse(Lease lease, @Nullable RunFacts holder, boolean asks, @Nullable KeptReason kept) {
+
+    Tone tone() {
+        if (kept != null) {
+            return Tone.bad;
+        }
+        return asks ? Tone.waits : Tone.work;
+    }
+
+    String state() {
+        if (kept != null) {
+            return kept.label();
+        }
+        String runbook = holder == null ? lease.runbook() : holder.runbook().name();
+        return runbook + (asks ? " waits for an answer" : " is at work");
+    }
+}

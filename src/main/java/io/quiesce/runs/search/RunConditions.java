@@ -1,0 +1,87 @@
+package io.quiesce.runs.search;
+
+import io.quiesce.runbooks.UndrawnAbort;
+import io.quiesce.runs.evidence.CommandQuery;
+import io.quiesce.runs.history.RunState;
+import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.transcript.Words;
+import java.nio.charset.StandardCharsets;
+import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Translates the filters of a search into SQL. Words and nodes are left to {@link RunsByWord}. */
+final class RunConditions {
+
+    private static final String PERSON_TOOK_PART =
+            """
+            (p.START_USER_ID_ = ? or p.ID_ in (select e.root_id from decision e where e.person = ?)
+                or p.ID_ in (select w.root_id from run_word w where w.word = ?))""";
+
+    private static final String ENDED_IN_INTERRUPTION =
+            """
+            p.END_ACT_ID_ = ?
+                and exists (select 1 from ACT_HI_ACTINST a where a.PROC_INST_ID_ = p.ID_ and a.ACT_ID_ = ?)""";
+
+    private final List<String> conditions = new ArrayList<>(List.of("p.SUPER_PROCESS_INSTANCE_ID_ is null"));
+    private final List<Object> parameters = new ArrayList<>();
+
+    RunConditions(RunQuery query, StartableRunbooks startable) {
+        String cluster = query.value("cluster");
+        if (!cluster.isEmpty()) {
+            String anyNode = CommandQuery.escapedForLike(cluster) + "/%";
+            add("(p.BUSINESS_KEY_ = ? or p.BUSINESS_KEY_ like ? escape '!')", cluster, anyNode);
+        }
+        if (!query.value("runbook").isEmpty()) {
+            add("p.PROC_DEF_KEY_ = ?", query.value("runbook"));
+        }
+        if (query.version() > 0) {
+            add("p.PROC_DEF_ID_ in (select d.ID_ from ACT_RE_PROCDEF d where d.VERSION_ = ?)", query.version());
+        }
+        String person = query.value("person");
+        if (!person.isEmpty()) {
+            byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
+            add(PERSON_TOOK_PART, person, person, word);
+        }
+        addOutcome(query.value("outcome"), startable);
+        query.state().ifPresent(state -> add(inState(state)));
+        // the engine stores times as the server's local time, without a zone
+        query.from().ifPresent(from -> add("p.START_TIME_ >= ?", Timestamp.from(from)));
+        query.to().ifPresent(to -> add("p.START_TIME_ < ?", Timestamp.from(to)));
+    }
+
+    String select() {
+        return "select p.ID_ from ACT_HI_PROCINST p where " + String.join(" and ", conditions);
+    }
+
+    List<Object> parameters() {
+        return parameters;
+    }
+
+    private void add(String condition, Object... values) {
+        conditions.add(condition);
+        parameters.addAll(List.of(values));
+    }
+
+    private void addOutcome(String end, StartableRunbooks startable) {
+        if (end.equals(UndrawnAbort.OUTCOME)) {
+            add("exists (select 1 from aborted_run a where a.root_id = p.ID_)");
+        } else if (!end.isEmpty()) {
+            Set<String> interruptions = startable.interruptions(end);
+            String alternatives = (" or " + ENDED_IN_INTERRUPTION).repeat(interruptions.size());
+            add("p.DELETE_REASON_ is null and (p.END_ACT_ID_ = ?" + alternatives + ")", end);
+            interruptions.forEach(interruption -> parameters.addAll(List.of(interruption, end)));
+        }
+    }
+
+    private static String inState(RunState state) {
+        return switch (state) {
+            case running -> "p.END_TIME_ is null";
+            case ended ->
+                "p.END_TIME_ is not null and p.DELETE_REASON_ is null and p.STATE_ <> 'EXTERNALLY_TERMINATED'";
+            case deleted ->
+                "p.END_TIME_ is not null and (p.DELETE_REASON_ is not null or p.STATE_ = 'EXTERNALLY_TERMINATED')";
+        };
+    }
+}

@@ -1,0 +1,196 @@
+package io.quiesce.runs.search;
+
+import io.quiesce.runs.evidence.Evidence;
+import io.quiesce.runs.history.RunFacts;
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.transcript.Words;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds runs. Thread-safe.
+ *
+ * <p>Reads the engine's table of process instances with SQL. The engine's query API cannot filter by word or node. It
+ * also counts every match, while users only need to know whether there are more.
+ */
+@Component
+public final class RunSearch {
+
+    static final int PER_PAGE = 50;
+
+    /** Counting stops at this number. Beyond it, the page only says that there are more. */
+    static final int COUNTED = 1_000;
+
+    static final String ANY_CLUSTER = "";
+
+    private static final String CLUSTER_OF_RUN =
+            """
+            case when position('/' in p.BUSINESS_KEY_) > 0
+                then substring(p.BUSINESS_KEY_ from 1 for position('/' in p.BUSINESS_KEY_) - 1)
+                else p.BUSINESS_KEY_ end""";
+
+    private static final String LAST_ENDED =
+            """
+            select cluster, ID_, alike,
+                case when exists (select 1 from plan n where n.root_id = ID_ and n.approved_by is null)
+                    and not exists (select 1 from command c where c.root_id = ID_ and %2$s) then 1 else 0 end as idle
+            from (select p.ID_, p.alike, %1$s as cluster,
+                    row_number() over (partition by %1$s order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as place
+                from (select p.ID_, p.BUSINESS_KEY_, p.START_TIME_, p.END_TIME_,
+                        row_number() over (partition by p.BUSINESS_KEY_, p.PROC_DEF_KEY_, p.END_ACT_ID_
+                            order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as alike
+                    from ACT_HI_PROCINST p
+                    where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
+                        and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
+                where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
+            where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
+            order by idle, place"""
+                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS);
+
+    private final JdbcClient jdbc;
+    private final RunList runs;
+    private final RunsByWord byWord;
+    private final StartableRunbooks startable;
+
+    RunSearch(JdbcClient jdbc, RunList runs, RunsByWord byWord, StartableRunbooks startable) {
+        this.jdbc = jdbc;
+        this.runs = runs;
+        this.byWord = byWord;
+        this.startable = startable;
+    }
+
+    /**
+     * One page of what was found.
+     *
+     * @param count how many there are in all, {@value #COUNTED} at most
+     * @param more whether there are more than that
+     */
+    public record PageOfRuns(List<RunFacts> runs, int count, boolean more, int page, boolean hasNext) {
+
+        public PageOfRuns {
+            runs = List.copyOf(runs);
+        }
+
+        public int first() {
+            return runs.isEmpty() ? 0 : (page - 1) * PER_PAGE + 1;
+        }
+
+        public int last() {
+            return (page - 1) * PER_PAGE + runs.size();
+        }
+    }
+
+    public PageOfRuns find(RunQuery query) {
+        int from = (query.page() - 1) * PER_PAGE;
+        if (!wordRanges(query).isEmpty()) {
+            List<String> all = all(query, Math.max(from + PER_PAGE, COUNTED) + 1);
+            return page(query, all.stream().skip(from).toList(), all.size());
+        }
+        RunConditions conditions = new RunConditions(query, startable);
+        List<String> ids =
+                ids(query, conditions, " offset " + from + " rows fetch first " + (PER_PAGE + 1) + " rows only");
+        return page(query, ids, count(conditions));
+    }
+
+    /** Builds a page from the first ids. Further ids only show that there is a next page. */
+    private PageOfRuns page(RunQuery query, List<String> ids, int counted) {
+        return new PageOfRuns(
+                runs.facts(ids.subList(0, Math.min(ids.size(), PER_PAGE))),
+                Math.min(counted, COUNTED),
+                counted > COUNTED,
+                query.page(),
+                ids.size() > PER_PAGE);
+    }
+
+    /** Returns the ids of the matching runs, in the query's sort order. */
+    public List<String> all(RunQuery query, int atMost) {
+        RunConditions conditions = new RunConditions(query, startable);
+        List<WordRange> words = wordRanges(query);
+        return words.isEmpty()
+                ? ids(query, conditions, " fetch first " + atMost + " rows only")
+                : byWord.having(words, ids(query, conditions, "")).limit(atMost).toList();
+    }
+
+    /** Returns the ids of the most recently ended runs, the latest first. */
+    public List<String> recentlyEndedIds(int atMost) {
+        return jdbc.sql(
+                        """
+                        select p.ID_ from ACT_HI_PROCINST p
+                        where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
+                        order by p.END_TIME_ desc, p.ID_ fetch first %s rows only"""
+                                .formatted(atMost))
+                .query(String.class)
+                .list();
+    }
+
+    /**
+     * Maps each cluster to its ended runs, the latest first. Runs are alike if they have the same runbook, place and
+     * end. A run is idle if its plan was not approved and it only read.
+     *
+     * <p>The list begins with {@code recent} runs. Among the latest 21, idle runs come last. A run without a plan does
+     * not count if a later one is alike, or regular health checks would push out all others.
+     *
+     * <p>Older runs follow, unless they are idle or a later one is alike. So the list does not grow with the history.
+     */
+    public Map<String, List<String>> lastEnded(String only, int recent) {
+        Map<String, List<String>> last = new HashMap<>();
+        jdbc.sql(LAST_ENDED).param("only", only).param("begins", only + "%").query(row -> {
+            List<String> runs = last.computeIfAbsent(row.getString(1), any -> new ArrayList<>());
+            if (runs.size() < recent || (row.getInt("alike") == 1 && row.getInt("idle") == 0)) {
+                runs.add(row.getString(2));
+            }
+        });
+        return last;
+    }
+
+    /** Includes the node filter, because a run's nodes are indexed among its words. */
+    private static List<WordRange> wordRanges(RunQuery query) {
+        List<WordRange> words = new ArrayList<>();
+        if (!query.value("node").isEmpty()) {
+            words.add(WordRange.whole(Words.node(query.value("node"))));
+        }
+        query.prefixes().forEach(word -> words.add(isWhole(word) ? WordRange.whole(word) : WordRange.beginning(word)));
+        return words;
+    }
+
+    /** A single letter would match too many words as a prefix, and 10.0.0.1 must not match 10.0.0.12. */
+    private static boolean isWhole(String word) {
+        return word.codePointCount(0, word.length()) == 1 || Words.isAddress(word);
+    }
+
+    private int count(RunConditions conditions) {
+        return jdbc.sql("select count(*) from (%s fetch first %s rows only) found"
+                        .formatted(conditions.select(), COUNTED + 1))
+                .params(conditions.parameters())
+                .query(Integer.class)
+                .single();
+    }
+
+    private List<String> ids(RunQuery query, RunConditions conditions, String bounds) {
+        return jdbc.sql(conditions.select() + " order by " + order(query) + bounds)
+                .params(conditions.parameters())
+                .query(String.class)
+                .list();
+    }
+
+    private static String order(RunQuery query) {
+        String column =
+                switch (query.order()) {
+                    case STARTED -> "p.START_TIME_";
+                    case ENDED -> "p.END_TIME_";
+                    case TOOK -> "p.DURATION_";
+                    case RUNBOOK -> "p.PROC_DEF_KEY_";
+                    case WHERE -> "p.BUSINESS_KEY_";
+                    case PERSON -> "p.START_USER_ID_";
+                };
+        String sorting = column + (query.descending() ? " desc" : " asc");
+        return query.order() == RunQuery.Order.STARTED
+                ? sorting + ", p.ID_"
+                : sorting + " nulls last, p.START_TIME_ desc, p.ID_";
+    }
+}

@@ -1,0 +1,59 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.notifications.channels.MissingAddresses;
+import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.PowerFailures;
+import io.quiesce.runbooks.deploy.NotDeployed;
+import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.runs.overview.Overview;
+import io.quiesce.runs.visitor.Visitor;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The page that people see first: clusters, open questions and stuck steps. */
+@Controller
+final class FrontPage {
+
+    private final Overview overview;
+    private final NotDeployed notDeployed;
+    private final StartableRunbooks startable;
+    private final MissingAddresses addresses;
+    private final Approvals approvals;
+    private final PowerFailures failures;
+
+    FrontPage(
+            Overview overview,
+            NotDeployed notDeployed,
+            StartableRunbooks startable,
+            MissingAddresses addresses,
+            Approvals approvals,
+            PowerFailures failures) {
+        this.overview = overview;
+        this.notDeployed = notDeployed;
+        this.startable = startable;
+        this.addresses = addresses;
+        this.approvals = approvals;
+        this.failures = failures;
+    }
+
+    /**
+     * Shows the front page. A user who may not look at runs sees only the files that are not deployed.
+     *
+     * @param all whether long lists are shown in full
+     */
+    @GetMapping("/")
+    String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
+        model.addAttribute("notDeployed", notDeployed.now());
+        if (visitor.mayLook()) {
+            model.addAttribute("now", overview.now(all));
+            model.addAttribute("runbooks", startable.runbooks());
+            model.addAttribute("toSetUp", addresses.sentences());
+            model.addAttribute("canFail", !failures.clusters().isEmpty());
+            model.addAttribute("failures", failures);
+            model.addAttribute("inAdvance", approvals.open());
+        }
+        return "home";
+    }
+}

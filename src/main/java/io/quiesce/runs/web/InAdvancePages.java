@@ -1,0 +1,121 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.powerfailure.Approval;
+import io.quiesce.powerfailure.ApprovalRequests;
+import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.PowerFailures;
+import io.quiesce.runs.control.RunAbort;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.RunSentences;
+import io.quiesce.runs.visitor.Visitor;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The page on which two people approve a shutdown before the power fails. */
+@Controller
+final class InAdvancePages {
+
+    private final Approvals approvals;
+    private final ApprovalRequests requests;
+    private final PowerFailures failures;
+    private final ZoneId zone;
+    private final Clock clock;
+
+    InAdvancePages(Approvals approvals, ApprovalRequests requests, PowerFailures failures, ZoneId zone, Clock clock) {
+        this.approvals = approvals;
+        this.requests = requests;
+        this.failures = failures;
+        this.zone = zone;
+        this.clock = clock;
+    }
+
+    @GetMapping("/in-advance")
+    String show(Model model) {
+        LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
+        List<Approval> openThenPast = new ArrayList<>(approvals.open());
+        openThenPast.addAll(approvals.past());
+        model.addAttribute("approvals", openThenPast);
+        model.addAttribute("failures", failures);
+        model.addAttribute("moment", Instant.now(clock));
+        model.addAttribute("clusters", failures.clusters());
+        model.addAttribute("areTold", requests.areTold());
+        model.addAttribute("first", today);
+        model.addAttribute("last", today.plusYears(1));
+        model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
+        return "in-advance";
+    }
+
+    /** @param until the last day on which the approval is valid */
+    @PostMapping("/in-advance")
+    String ask(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestParam(defaultValue = "false") boolean backend,
+            @RequestParam(defaultValue = "") String reason,
+            @RequestParam(defaultValue = "") String until,
+            Visitor visitor) {
+        visitor.require(Privilege.ASK_IN_ADVANCE);
+        List<String> known = failures.clusters();
+        if (clusters.isEmpty() || !known.containsAll(clusters)) {
+            throw RunRefused.wrong(RunSentences.chooseClusters(known, clusters));
+        }
+        // PostgreSQL cannot store a zero byte in text
+        String why = reason.replace("\0", "").strip();
+        if (why.isEmpty() || why.length() > RunAbort.LONGEST_REASON) {
+            throw RunRefused.wrong(
+                    "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.LONGEST_REASON));
+        }
+        requests.ask(clusters.stream().distinct().toList(), backend, why, endOfDay(until), visitor.person());
+        return "redirect:/in-advance";
+    }
+
+    private Instant endOfDay(String until) {
+        LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
+        try {
+            LocalDate day = LocalDate.parse(until);
+            if (!day.isBefore(today) && !day.isAfter(today.plusYears(1))) {
+                return day.plusDays(1).atStartOfDay(zone).toInstant();
+            }
+        } catch (DateTimeException noDay) {
+            // refused below
+        }
+        throw RunRefused.wrong(
+                "The last day is '%s', expected one from %s to %s.".formatted(until, today, today.plusYears(1)));
+    }
+
+    @PostMapping("/in-advance/{no}/approve")
+    String approve(@PathVariable long no, Visitor visitor) {
+        find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock)).ifPresent(why -> {
+            throw RunRefused.notNow(why);
+        });
+        if (!requests.approve(no, visitor.person())) {
+            throw RunRefused.notNow("Somebody else was faster.");
+        }
+        return "redirect:/in-advance";
+    }
+
+    /** Any user who may answer questions may withdraw. That is safe: without an approval, the run asks people. */
+    @PostMapping("/in-advance/{no}/withdraw")
+    String withdraw(@PathVariable long no, Visitor visitor) {
+        visitor.require(Privilege.WITHDRAW);
+        if (!requests.withdraw(find(no).no(), visitor.person())) {
+            throw RunRefused.notNow("This was withdrawn already.");
+        }
+        return "redirect:/in-advance";
+    }
+
+    private Approval find(long no) {
+        return approvals.find(no).orElseThrow(() -> RunRefused.unknown("approval in advance", no));
+    }
+}

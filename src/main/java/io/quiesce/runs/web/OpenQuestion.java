@@ -1,0 +1,58 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.runbooks.forms.FormField;
+import io.quiesce.runbooks.forms.FormPart;
+import io.quiesce.runbooks.questions.OfferedChoice;
+import io.quiesce.runbooks.questions.QuestionPlan;
+import io.quiesce.runbooks.questions.TaskQuestion;
+import io.quiesce.runs.history.OpenTask;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A question of a run that waits for a person. Its components are the fields of the JSON response.
+ *
+ * @param task the task id to send with the answer
+ * @param question the id of the built-in question, or the task's id in the diagram for an editor's own question
+ * @param groups the groups whose members may answer
+ * @param person the assignee; null if the task is unclaimed
+ * @param mayAnswer whether the requesting user may answer
+ * @param whyNot why that user may not answer; empty if the user may
+ * @param title the heading of the form, or else the name of the task
+ * @param plan the plan that the question approves; null for other questions
+ */
+record OpenQuestion(
+        String task,
+        String question,
+        String name,
+        Instant since,
+        List<String> groups,
+        @Nullable String person,
+        boolean mayAnswer,
+        String whyNot,
+        String title,
+        List<FormPart> parts,
+        List<OfferedChoice> choices,
+        String comment,
+        List<FormField> fields,
+        @Nullable QuestionPlan plan) {
+
+    OpenQuestion(OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan) {
+        this(
+                task.id(),
+                asked.question(),
+                task.name(),
+                task.since(),
+                task.groups(),
+                task.assignee(),
+                asked.mayAnswer(),
+                asked.whyNot(),
+                asked.title().isEmpty() ? task.name() : asked.title(),
+                asked.parts(),
+                asked.choices(),
+                asked.comment(),
+                asked.fields(),
+                plan);
+    }
+}

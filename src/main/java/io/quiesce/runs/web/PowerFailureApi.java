@@ -1,0 +1,122 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.powerfailure.Approval;
+import io.quiesce.powerfailure.Approval.ApprovalState;
+import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.PowerFailures;
+import io.quiesce.powerfailure.PowerReportOutcome;
+import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.runs.search.LastRuns;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.RunSentences;
+import io.quiesce.runs.visitor.Visitor;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The endpoints that the daemon of a power supply calls. */
+@RestController
+final class PowerFailureApi {
+
+    private static final int MAX_NAME_LENGTH = 255;
+
+    private final PowerFailures failures;
+    private final Approvals approvals;
+    private final LastRuns lastRuns;
+    private final IdentityService identity;
+    private final Clock clock;
+
+    PowerFailureApi(
+            PowerFailures failures, Approvals approvals, LastRuns lastRuns, IdentityService identity, Clock clock) {
+        this.failures = failures;
+        this.approvals = approvals;
+        this.lastRuns = lastRuns;
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    /** Says whether a cluster's shutdown is approved, should its power fail now. */
+    record Ready(String cluster, boolean approved, String text) {}
+
+    /** Lets a person who sets up a daemon test its access. Changes nothing. */
+    @GetMapping("/power-failure")
+    List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
+        List<String> known = failures.clusters();
+        return clusters.stream().map(cluster -> ready(cluster, known)).toList();
+    }
+
+    private Ready ready(String cluster, List<String> known) {
+        if (!known.contains(cluster)) {
+            return new Ready(cluster, false, RunSentences.cannotShutDown(known));
+        }
+        String obstacle = RunSentences.NOT_APPROVED;
+        for (Approval approval : approvals.open()) {
+            if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
+                Optional<String> lack = failures.lacks(approval);
+                if (lack.isEmpty()) {
+                    return new Ready(cluster, true, "Its shutdown is approved until %s.".formatted(approval.until()));
+                }
+                obstacle = lack.get();
+            }
+        }
+        return new Ready(cluster, false, obstacle);
+    }
+
+    /** @param clusters the clusters that are losing power; an empty list never means all */
+    @PostMapping("/power-failure")
+    ResponseEntity<List<PowerReportOutcome>> begin(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
+            @RequestHeader(name = "User-Agent", defaultValue = "") String client,
+            Visitor visitor) {
+        // the script of earlier releases leaves curl's own name in place
+        boolean mayBeEarlierScript = client.startsWith("curl/");
+        List<PowerReportOutcome> outcomes = report(
+                clusters,
+                visitor,
+                () -> failures.begin(clusters, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
+        return ResponseEntity.status(status(outcomes)).body(outcomes);
+    }
+
+    /** Scripts repeat a report until it is answered with 2xx. */
+    private static HttpStatus status(List<PowerReportOutcome> outcomes) {
+        List<ReportState> states =
+                outcomes.stream().map(PowerReportOutcome::state).toList();
+        if (states.contains(ReportState.refused)) {
+            return HttpStatus.CONFLICT;
+        }
+        return states.contains(ReportState.ignored) ? HttpStatus.OK : HttpStatus.ACCEPTED;
+    }
+
+    @DeleteMapping("/power-failure")
+    List<PowerReportOutcome> back(
+            @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
+        return report(clusters, visitor, () -> failures.back(clusters, visitor.person()));
+    }
+
+    /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */
+    private List<PowerReportOutcome> report(
+            List<String> clusters, Visitor visitor, Supplier<List<PowerReportOutcome>> handling) {
+        visitor.require(Privilege.REPORT_POWER_FAILURE);
+        for (String cluster : clusters) {
+            if (cluster.length() > MAX_NAME_LENGTH || cluster.chars().anyMatch(Character::isISOControl)) {
+                throw RunRefused.wrong(
+                        "A value of cluster is no name: expected at most %d characters, and no control character."
+                                .formatted(MAX_NAME_LENGTH));
+            }
+        }
+        return Visitor.bypassingRights(identity, handling);
+    }
+}

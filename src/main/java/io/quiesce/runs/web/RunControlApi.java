@@ -1,0 +1,53 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.runs.control.KeptCluster;
+import io.quiesce.runs.control.RunAbort;
+import io.quiesce.runs.control.StuckRun;
+import io.quiesce.runs.visitor.Visitor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The JSON API for stepping into a run: abort it, try again, or give its cluster back. */
+@RestController
+final class RunControlApi {
+
+    private final RunAbort aborts;
+    private final StuckRun stuck;
+    private final KeptCluster kept;
+
+    RunControlApi(RunAbort aborts, StuckRun stuck, KeptCluster kept) {
+        this.aborts = aborts;
+        this.stuck = stuck;
+        this.kept = kept;
+    }
+
+    record ReasonBody(@Nullable String reason) {}
+
+    record ControlReceipt(String run, String text) {}
+
+    @PostMapping(path = "/runs/{rootId}/abort", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ResponseEntity<ControlReceipt> abort(
+            @PathVariable String rootId, @RequestBody ReasonBody request, Visitor visitor) {
+        aborts.abort(rootId, visitor, request.reason());
+        String text = "The run is being aborted: its remote work is stopped and what it created is removed.";
+        return ResponseEntity.accepted().body(new ControlReceipt(rootId, text));
+    }
+
+    @PostMapping("/runs/{rootId}/retry")
+    ResponseEntity<ControlReceipt> retry(@PathVariable String rootId, Visitor visitor) {
+        stuck.retry(rootId, visitor);
+        return ResponseEntity.accepted().body(new ControlReceipt(rootId, "What was stuck is being tried again."));
+    }
+
+    /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
+    @PostMapping(path = "/runs/{rootId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ControlReceipt giveBack(@PathVariable String rootId, @RequestBody ReasonBody request, Visitor visitor) {
+        kept.giveBack(rootId, visitor, request.reason());
+        return new ControlReceipt(rootId, "The cluster is free again.");
+    }
+}

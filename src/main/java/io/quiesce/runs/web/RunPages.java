@@ -1,0 +1,64 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.runbooks.deploy.DeletedHistory;
+import io.quiesce.runs.control.RunAbort;
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.live.LiveRun;
+import io.quiesce.runs.live.RunReader;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.transcript.RefusedAttempts;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The page of one run, and the page of the attempts that belong to none. */
+@Controller
+final class RunPages {
+
+    private static final int LATEST_ATTEMPTS = 200;
+
+    private final RunReader reader;
+    private final RunList runs;
+    private final RefusedAttempts attempts;
+    private final DeletedHistory deleted;
+    private final WholePlans plans;
+
+    RunPages(RunReader reader, RunList runs, RefusedAttempts attempts, DeletedHistory deleted, WholePlans plans) {
+        this.reader = reader;
+        this.runs = runs;
+        this.attempts = attempts;
+        this.deleted = deleted;
+        this.plans = plans;
+    }
+
+    @GetMapping("/runs/{rootId}")
+    String run(@PathVariable String rootId, Model model, Visitor visitor) {
+        LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> runs.unknown(rootId));
+        model.addAttribute("run", live.run());
+        model.addAttribute("missing", runs.deletedPhases(rootId));
+        model.addAttribute("hasPlan", plans.exists(rootId));
+        model.addAttribute("answer", live.answer());
+        model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
+        model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
+        model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
+        return "run";
+    }
+
+    /** The latest plan of a run, with no list cut. */
+    @GetMapping("/runs/{runId}/plan")
+    String plan(@PathVariable String runId, Model model) {
+        model.addAttribute("runId", runId);
+        model.addAttribute("title", "Plan: " + plans.whole(runId).path("title").asText());
+        return "plan";
+    }
+
+    /** Lists refused attempts outside any run, such as starts and deployments. Also lists deleted runs. */
+    @GetMapping("/runs/refused")
+    String refusedAttempts(Model model) {
+        model.addAttribute("attempts", attempts.latest(LATEST_ATTEMPTS));
+        model.addAttribute("deletedRuns", deleted.latestRuns(LATEST_ATTEMPTS));
+        return "refused";
+    }
+}

@@ -1,0 +1,75 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.transcript.RefusedAttempts;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
+import org.springframework.web.servlet.HandlerMapping;
+
+/** Tells programs why a request about runs is refused: JSON, in the shape of the engine's REST. */
+@RestControllerAdvice(
+        assignableTypes = {
+            RunApi.class,
+            RunControlApi.class,
+            RunDownloads.class,
+            QuestionApi.class,
+            NoticeApi.class,
+            PowerFailureApi.class
+        })
+final class RunRefusals {
+
+    private final RefusedAttempts attempts;
+    private final RunList runs;
+
+    RunRefusals(RefusedAttempts attempts, RunList runs) {
+        this.attempts = attempts;
+        this.runs = runs;
+    }
+
+    record RefusalBody(String type, String message) {}
+
+    /** Records a refused POST as an attempt. Refused reads are not recorded. */
+    @ExceptionHandler
+    ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
+        if (request.getMethod().equals("POST")) {
+            attempts.keep(runInPath(request), visitor.person(), refused.sentence());
+        }
+        return refusal(refused.status(), refused.sentence());
+    }
+
+    private Optional<String> runInPath(HttpServletRequest request) {
+        Object variables = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE);
+        return variables instanceof Map<?, ?> map && map.get("rootId") instanceof String id
+                ? runs.rootOf(id)
+                : Optional.empty();
+    }
+
+    @ExceptionHandler
+    ResponseEntity<RefusalBody> unreadable(HttpMessageNotReadableException unreadable) {
+        return refusal(HttpStatus.BAD_REQUEST, "The body is not the JSON that was expected: {\"reason\": \"…\"}.");
+    }
+
+    @ExceptionHandler
+    ResponseEntity<RefusalBody> ofAnotherType(MethodArgumentTypeMismatchException mismatch) {
+        String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
+        return refusal(
+                HttpStatus.BAD_REQUEST,
+                "'%s' is '%s', expected %s.".formatted(mismatch.getName(), mismatch.getValue(), expected));
+    }
+
+    static ResponseEntity<RefusalBody> refusal(HttpStatus status, String sentence) {
+        return ResponseEntity.status(status)
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(new RefusalBody(status.getReasonPhrase().replace(" ", ""), sentence));
+    }
+}

@@ -1,0 +1,34 @@
+package io.quiesce.runs.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.visitor.RunRefused;
+import org.springframework.stereotype.Component;
+
+/** Reads the latest plan of a run with no list cut, for its page and its JSON. Thread-safe. */
+@Component
+final class WholePlans {
+
+    private final RunList runs;
+    private final PlanViews views;
+
+    WholePlans(RunList runs, PlanViews views) {
+        this.runs = runs;
+        this.views = views;
+    }
+
+    boolean exists(String runId) {
+        return views.of(runId).isPresent();
+    }
+
+    /** @throws RunRefused if there is no such run, or if it has no plan */
+    JsonNode whole(String runId) {
+        if (runs.rootOf(runId).isEmpty()) {
+            throw runs.unknown(runId);
+        }
+        return views.of(runId)
+                .orElseThrow(() -> RunRefused.unknown("plan of the run", runId))
+                .whole();
+    }
+}

@@ -1,0 +1,137 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.SentChange;
+import io.quiesce.execution.SentChanges;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.hosts.Applications;
+import io.quiesce.inventory.Application;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The halt or the start of one application by one try of a step, in any stack. It is done on a node once its command
+ * has ended there and the {@code running} line agrees. A step calls {@link #check} in each round, and {@link #send}
+ * where the change is due. Thread-safe.
+ *
+ * @param defaultTimeout applies if the inventory gives the application no timeout
+ */
+public record ApplicationChange(
+        Verb verb, Application application, Duration defaultTimeout, Assignment assignment, SentChanges changes) {
+
+    /** What is done to the application. */
+    public enum Verb {
+        HALT("halt", "could not be halted", "still runs"),
+        START("start", "could not be started", "does not run");
+
+        private final String noun;
+        private final String refused;
+        private final String withoutEffect;
+
+        Verb(String noun, String refused, String withoutEffect) {
+            this.noun = noun;
+            this.refused = refused;
+            this.withoutEffect = withoutEffect;
+        }
+    }
+
+    /** How far the change is on one node. */
+    public enum State {
+        /** It is needed, and no copy of it runs. */
+        DUE,
+        /** Its command or its effect is awaited, and the timeout has not passed. */
+        PENDING,
+        DONE,
+        /** The node did not answer, which may pass. */
+        UNANSWERED,
+        FAILED
+    }
+
+    /**
+     * The state on one node.
+     *
+     * @param problem for the operator, without a full stop; empty unless the node is unanswered or failed
+     */
+    public record Progress(State state, String problem) {
+
+        private Progress(State state) {
+            this(state, "");
+        }
+    }
+
+    /** Starts no change. */
+    public Progress check(Target target) {
+        return judge(target, changes.latest(assignment, target, command()));
+    }
+
+    /** Starts the change on a node where it is {@link State#DUE}. */
+    public Progress send(Target target) {
+        CommandResult result = changes.send(assignment, target, command());
+        if (result instanceof NotStarted) {
+            return new Progress(State.UNANSWERED, Reading.endingText(result));
+        }
+        return judge(target, Optional.of(new SentChange(result, true, Duration.ZERO)));
+    }
+
+    private Command command() {
+        return verb == Verb.HALT ? Applications.halt(application) : Applications.start(application);
+    }
+
+    private Progress judge(Target target, Optional<SentChange> sent) {
+        if (sent.isPresent() && sent.get().mayStillRun()) {
+            return pending(sent.get(), notEnded(sent.get()));
+        }
+        Reading<Boolean> runs = new Applications(assignment.runner()).runs(target, application);
+        if (runs instanceof Reading.NotRead<Boolean> unread) {
+            return new Progress(State.UNANSWERED, unread.why());
+        }
+        boolean hasEffect = runs.orElseThrow() == (verb == Verb.START);
+        return sent.filter(change -> change.isOwn() || hasEffect)
+                .map(change -> judgeEnded(change, hasEffect))
+                .orElse(new Progress(hasEffect ? State.DONE : State.DUE));
+    }
+
+    /** A halt that failed may have lost data although the application is gone. A start is good enough if it runs. */
+    private Progress judgeEnded(SentChange change, boolean hasEffect) {
+        if (!(change.result() instanceof Exited exited)) {
+            return new Progress(
+                    State.FAILED, "%s ended without an exit code, so its effect is unknown".formatted(label()));
+        }
+        if (hasEffect && (exited.ok() || verb == Verb.START)) {
+            return new Progress(State.DONE);
+        }
+        return exited.ok()
+                ? pending(change, "%s %s after its %s".formatted(application.name(), verb.withoutEffect, verb.noun))
+                : new Progress(
+                        State.FAILED,
+                        "%s %s: %s".formatted(application.name(), verb.refused, Reading.endingText(exited)));
+    }
+
+    private Progress pending(SentChange change, String ifOverdue) {
+        return change.waited().compareTo(timeout()) < 0
+                ? new Progress(State.PENDING)
+                : new Progress(State.FAILED, ifOverdue);
+    }
+
+    private String notEnded(SentChange change) {
+        String silence =
+                change.result() instanceof TimedOut ? "" : " (%s)".formatted(Reading.endingText(change.result()));
+        return "%s has not ended within %s and may go on%s; a retry waits for it again"
+                .formatted(label(), Durations.text(timeout()), silence);
+    }
+
+    private String label() {
+        return "the %s of %s".formatted(verb.noun, application.name());
+    }
+
+    private Duration timeout() {
+        return application.timeout().orElse(defaultTimeout);
+    }
+}

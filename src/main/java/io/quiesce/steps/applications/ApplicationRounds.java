@@ -1,0 +1,90 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Target;
+import io.quiesce.execution.SentChanges;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange.Progress;
+import io.quiesce.steps.applications.ApplicationChange.State;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Pauses;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+/** Halts or starts one application on several nodes together, one round at a time. */
+@Component
+final class ApplicationRounds {
+
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+
+    private final SentChanges changes;
+    private final DrainSettings settings;
+    private final FanOut fanOut;
+    private final Clock clock;
+
+    ApplicationRounds(SentChanges changes, DrainSettings settings, FanOut fanOut, Clock clock) {
+        this.changes = changes;
+        this.settings = settings;
+        this.fanOut = fanOut;
+        this.clock = clock;
+    }
+
+    /** The progress on each node after one round. */
+    record Round(Map<Target, Progress> nodes, Duration pause) {
+
+        List<Target> where(State state) {
+            return nodes.entrySet().stream()
+                    .filter(node -> node.getValue().state() == state)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+
+        /** Empty if the change is done everywhere. Nobody is asked about one node while another is still awaited. */
+        Optional<Outcome> outcome(Function<Map<Target, String>, Failure> failure) {
+            if (!where(State.PENDING).isEmpty()) {
+                return Optional.of(Outcome.again(pause));
+            }
+            Map<Target, String> problems = new TreeMap<>();
+            nodes.forEach((target, progress) -> {
+                if (progress.state() != State.DONE) {
+                    problems.put(target, progress.problem());
+                }
+            });
+            return Optional.of(problems)
+                    .filter(any -> !any.isEmpty())
+                    .map(failure)
+                    .map(where(State.FAILED).isEmpty() ? Outcome::disturbed : Outcome::failed);
+        }
+    }
+
+    /** @param beforeSending is told, on the caller's thread, the nodes that are about to get the command */
+    Round next(
+            Assignment assignment,
+            Verb verb,
+            Application application,
+            List<Target> targets,
+            Consumer<List<Target>> beforeSending) {
+        ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), assignment, changes);
+        Duration pause = Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), MIN_PAUSE, MAX_PAUSE);
+        Map<Target, Progress> nodes = new TreeMap<>(targets.isEmpty() ? Map.of() : fanOut.over(targets, change::check));
+        List<Target> due = new Round(nodes, pause).where(State.DUE);
+        if (!due.isEmpty()) {
+            beforeSending.accept(due);
+            nodes.putAll(fanOut.over(due, change::send));
+        }
+        return new Round(nodes, pause);
+    }
+}

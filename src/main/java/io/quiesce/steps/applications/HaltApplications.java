@@ -1,0 +1,72 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.HaltedApplication;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Halt applications",
+        version = 2,
+        text = "The step halts the applications of the inventory, one after the other in their order, on each of "
+                + "the chosen nodes where they run. It waits until each halt command has ended and the application is gone, "
+                + "for as long as the inventory's timeout says. It remembers which "
+                + "ran where, so that Start applications starts just these.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+public final class HaltApplications implements Step {
+
+    private static final String SKIPPING =
+            "What still runs on these nodes, also of the later applications, goes on using the storage.";
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final ApplicationRounds rounds;
+
+    HaltApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.records = records;
+        this.rounds = rounds;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        plans.of(assignment.rootId()); // throws unless the plan is approved
+        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.HALT_APPLICATIONS));
+        for (Application application : nodes.scope(assignment.rootId()).remainingApplications()) {
+            Optional<Outcome> unfinished = rounds.next(
+                            assignment, Verb.HALT, application, chosen, due -> recordHalt(assignment, application, due))
+                    .outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
+            if (unfinished.isPresent()) {
+                return unfinished.get();
+            }
+        }
+        return Outcome.done(
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
+    }
+
+    private void recordHalt(Assignment assignment, Application application, List<Target> targets) {
+        plans.require(assignment, SharedSteps.HALT_APPLICATIONS);
+        targets.forEach(target ->
+                records.halted(assignment.rootId(), new HaltedApplication(target.node(), application.name())));
+    }
+}

@@ -1,0 +1,88 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.Applications;
+import io.quiesce.inventory.Application;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** The pre-flight check that tries each application's {@code running} line where a runbook will rely on it. */
+@Component
+public final class RunningApplications {
+
+    private static final Set<String> STEPS = Set.of(SharedSteps.HALT_APPLICATIONS, SharedSteps.START_APPLICATIONS);
+
+    private final FanOut fanOut;
+
+    RunningApplications(FanOut fanOut) {
+        this.fanOut = fanOut;
+    }
+
+    /** Returns the answering nodes on which the steps halt or start applications. The host check reports silent ones. */
+    public static Set<String> nodes(List<DrawnAct> acts, RunScope scope, Collection<String> answering) {
+        return acts.stream()
+                .filter(act -> STEPS.contains(act.bean()))
+                .flatMap(act -> scope.remainingNodes(act.inputs().getOrDefault("nodes", "")).stream())
+                .filter(answering::contains)
+                .collect(Collectors.toSet());
+    }
+
+    public List<Finding> findings(RunScope scope, Collection<String> nodes, CommandRunner runner) {
+        Applications applications = new Applications(runner);
+        List<Finding> findings = new ArrayList<>();
+        for (Application application : scope.remainingApplications()) {
+            List<Target> asked = scope.targets(
+                    nodes.stream().filter(application::mayRunOn).sorted().toList());
+            if (!asked.isEmpty()) {
+                findings.addAll(findings(
+                        application.name(), fanOut.over(asked, target -> applications.runs(target, application))));
+            }
+        }
+        return findings;
+    }
+
+    private static List<Finding> findings(String application, Map<Target, Reading<Boolean>> answers) {
+        List<Finding> findings = new ArrayList<>();
+        List<String> running = new ArrayList<>();
+        List<String> idle = new ArrayList<>();
+        answers.forEach((target, answer) -> {
+            if (answer instanceof Reading.NotRead<Boolean> unread) {
+                findings.add(unknown(application, target.node(), unread.result()));
+            } else {
+                (answer.orElseThrow() ? running : idle).add(target.node());
+            }
+        });
+        if (!running.isEmpty()) {
+            findings.add(Finding.informs(
+                    application, "The application %s runs on %s.".formatted(application, String.join(", ", running))));
+        } else if (!idle.isEmpty()) {
+            String where = findings.isEmpty() ? "runs nowhere" : "runs on no node that could tell";
+            findings.add(Finding.informs(
+                    application,
+                    "The application %s %s: its running line says no on %s."
+                            .formatted(application, where, String.join(", ", idle))));
+        }
+        return findings;
+    }
+
+    private static Finding unknown(String application, String node, CommandResult result) {
+        String text =
+                "The running line of the application %s gives no answer here: %s. Its step will stop and ask about this node."
+                        + " If the application never runs here, name its nodes in the inventory.";
+        return Finding.needsConsent(node, text.formatted(application, Reading.endingText(result)))
+                .ofKind("application-unknown-" + application);
+    }
+}

@@ -1,0 +1,89 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange.State;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.HaltedApplication;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Start applications",
+        version = 2,
+        text = "The step starts the applications that earlier runs on this cluster have halted, on the nodes where"
+                + " they ran, and in the opposite order. Where several runs have halted the same one, the last of "
+                + "them counts. The step waits until each start command has ended and the application runs. "
+                + "It leaves alone what runs already. It starts nothing that did not run before.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+public final class StartApplications implements Step {
+
+    private static final String SKIPPING = "The applications that are not started yet stay halted on these nodes.";
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final ApplicationRounds rounds;
+
+    StartApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.records = records;
+        this.rounds = rounds;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String cluster = plans.of(assignment.rootId()).cluster();
+        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.START_APPLICATIONS));
+        List<HaltedApplication> halted = records.stillHalted(cluster).last();
+        List<Application> order =
+                new ArrayList<>(nodes.scope(assignment.rootId()).remainingApplications());
+        Collections.reverse(order);
+        for (Application application : order) {
+            List<Target> ran = chosen.stream()
+                    .filter(target -> application.mayRunOn(target.node()))
+                    .filter(target -> halted.contains(new HaltedApplication(target.node(), application.name())))
+                    .toList();
+            Optional<Outcome> unfinished = start(assignment, application, ran);
+            if (unfinished.isPresent()) {
+                return unfinished.get();
+            }
+        }
+        return Outcome.done(
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
+    }
+
+    private Optional<Outcome> start(Assignment assignment, Application application, List<Target> targets) {
+        ApplicationRounds.Round round = rounds.next(
+                assignment,
+                Verb.START,
+                application,
+                targets,
+                due -> plans.require(assignment, SharedSteps.START_APPLICATIONS));
+        records.started(
+                assignment.rootId(),
+                round.where(State.DONE).stream()
+                        .map(target -> new HaltedApplication(target.node(), application.name()))
+                        .toList());
+        return round.outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
+    }
+}

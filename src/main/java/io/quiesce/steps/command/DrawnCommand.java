@@ -1,0 +1,85 @@
+package io.quiesce.steps.command;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Runs a diagram's command line on nodes, for {@link RunCommand} and {@link ActByCommand}. */
+@Component
+final class DrawnCommand {
+
+    private final ChosenNodes nodes;
+    private final RunValues values;
+    private final CommandTurns turns;
+    private final AnyPlan plans;
+
+    DrawnCommand(ChosenNodes nodes, RunValues values, CommandTurns turns, AnyPlan plans) {
+        this.nodes = nodes;
+        this.values = values;
+        this.turns = turns;
+        this.plans = plans;
+    }
+
+    /** @param bean the bean name of the step in the diagram */
+    Outcome run(Assignment assignment, String bean) {
+        RunScope scope = nodes.scope(assignment.rootId());
+        CommandOrder order =
+                CommandOrderReader.read(assignment, scope, values.of(scope)).without(scope.leaveOut());
+        if (order.targets().isEmpty()) {
+            return keepAnswer(assignment, order, List.of());
+        }
+        if (order.acts()) {
+            plans.require(assignment, bean);
+        }
+        CommandTurns.Round round = turns.next(assignment, order);
+        if (round.again().isPresent()) {
+            return Outcome.again(round.again().get());
+        }
+        if (round.failure().isPresent()) {
+            return failed(assignment, order, round.failure().get());
+        }
+        Set<List<String>> different = new HashSet<>(round.answers().values());
+        if (different.size() > 1) {
+            return failed(assignment, order, disagreement(order, round.answers()));
+        }
+        return keepAnswer(assignment, order, different.stream().findFirst().orElse(List.of()));
+    }
+
+    private Outcome failed(Assignment assignment, CommandOrder order, Failure failure) {
+        return Outcome.failed(failure, keepAnswer(assignment, order, List.of()));
+    }
+
+    /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
+    private Outcome.Done keepAnswer(Assignment assignment, CommandOrder order, List<String> answer) {
+        Optional<String> name = order.expected().keepAs();
+        if (name.isEmpty()) {
+            return new Outcome.Done(Map.of(), Map.of());
+        }
+        values.keep(assignment.rootId(), name.get(), answer);
+        return new Outcome.Done(Map.of(name.get(), String.join(" ", answer)), Map.of());
+    }
+
+    private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {
+        Map<Target, String> problems = new TreeMap<>();
+        for (Target target : order.targets()) {
+            List<String> answer = answers.get(target.node());
+            if (answer != null) {
+                problems.put(
+                        target, "it answered '%s', and the nodes do not agree".formatted(String.join(" ", answer)));
+            }
+        }
+        return order.failureOn(problems);
+    }
+}

@@ -1,0 +1,158 @@
+package io.quiesce.steps.command;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.SharedSteps;
+import org.springframework.stereotype.Component;
+
+/**
+ * Takes the command only from the diagram, and the run's node only from the lease. Any user who completes a task could
+ * write process variables of those names.
+ *
+ * <p>Quiesce does not know what the command does, so it has no probe of its own for it. An act keeps its id when the
+ * step is repeated, and therefore starts at most once per visit of the task.
+ */
+@Described(
+        name = "Run command on nodes",
+        version = 5,
+        text = "The step runs one command line on nodes of the cluster that the run holds. "
+                + "A read-only command may be repeated, and is killed when its time is over. "
+                + "A change goes on when its time is over. Each time the run reaches the task, a change starts "
+                + "at most once on each node. This holds even if the connection is lost or the engine "
+                + "starts again. A retry after a failure waits for a copy that still runs, and leaves the nodes "
+                + "alone where the change has finished. If the run reaches the task again after a success or a "
+                + "skip, the change is sent again. So write a change that may be repeated.",
+        check = CommandInputs.class,
+        inputs = {
+            @Described.Input(
+                    name = "nodes",
+                    label = "Nodes",
+                    group = "Where",
+                    text = "Which nodes run the command. all: every node of the cluster. node: the one that a person "
+                            + "chose at the start, if the runbook is for one node. You can also write a role of the "
+                            + "inventory, such as master, or names separated by commas.",
+                    kind = InputKind.NODES,
+                    required = true),
+            @Described.Input(
+                    name = "command",
+                    label = "Command",
+                    group = "What",
+                    text = "One line for the shell of the node. "
+                            + CommandInputs.VALUES
+                            + " {{each}} is the node that runs the line. Each value arrives as one argument, so write"
+                            + " no quotes around it. The engine would replace ${...} and #{...}, so they are refused."
+                            + " Write $NAME for a variable of the shell, and -- before a value that may begin with a hyphen."
+                            + " Programs are called by name, not by path.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
+            @Described.Input(
+                    name = "acts",
+                    label = "Does it change something?",
+                    group = "What",
+                    text = "You must choose. no: it only reads, and may be repeated. yes: it is a change, which needs "
+                            + "the approval and is started once.",
+                    kind = InputKind.CHOICE,
+                    choices = {"no", "yes"}),
+            @Described.Input(
+                    name = "within",
+                    label = "Within",
+                    group = "What",
+                    text = "How long the command may take, as an ISO-8601 duration such as PT1M. Meanwhile the step "
+                            + "tries again each node that does not answer. PT10M at the most for a read, P7D for an "
+                            + "act.",
+                    kind = InputKind.DURATION,
+                    defaultValue = "PT1M"),
+            @Described.Input(
+                    name = "exitCodes",
+                    label = "Exit codes that are as expected",
+                    group = "Outcome",
+                    text = "Numbers separated by commas.",
+                    kind = InputKind.TEXT,
+                    pattern = CommandInputs.EXIT_CODES,
+                    message = "is not a list of exit codes such as 0, 3",
+                    defaultValue = "0"),
+            @Described.Input(
+                    name = "onFailure",
+                    label = "If it ends otherwise",
+                    group = "Outcome",
+                    text =
+                            "raise: the error StepFailed, with node, command and output. note: the run says so and goes on.",
+                    kind = InputKind.CHOICE,
+                    choices = {"raise", "note"},
+                    defaultValue = "raise"),
+            @Described.Input(
+                    name = "atOnce",
+                    label = "On how many nodes at a time",
+                    group = "Pace",
+                    text = "all: on all of them together. 1: on one after the other. 2 or more: on so many at a "
+                            + "time. any: on one that answers, and on no other.",
+                    kind = InputKind.TEXT,
+                    pattern = CommandPace.PATTERN,
+                    message = CommandPace.MISMATCH,
+                    defaultValue = CommandPace.ALL),
+            @Described.Input(
+                    name = "before",
+                    label = "Check before each node",
+                    group = "Pace",
+                    text = "A line that has to exit 0 before the command is sent to a node, such as ceph osd "
+                            + "ok-to-stop. {{each}} is that node. If the line says no, the command is not sent, and "
+                            + "the step fails or notes it, as chosen under If it ends otherwise.",
+                    kind = InputKind.TEXT,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
+            @Described.Input(
+                    name = "after",
+                    label = "Check after each node",
+                    group = "Pace",
+                    text = "A line that has to exit 0 before the next node may follow. It is run again and again "
+                            + "until then, within the same time as the command.",
+                    kind = InputKind.TEXT,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
+            @Described.Input(
+                    name = "askOn",
+                    label = "Where the checks run",
+                    group = "Pace",
+                    text = "The first of these nodes that answers. Empty: the node itself.",
+                    kind = InputKind.NODES),
+            @Described.Input(
+                    name = "answer",
+                    label = "What is the answer?",
+                    group = "Answer",
+                    text = "text: all that it prints. lines: each line is a value. code: the exit code. "
+                            + "/name/of/field: a field of the JSON document that it prints; a list has several "
+                            + "values.",
+                    kind = InputKind.TEXT,
+                    pattern = AnswerForm.PATTERN,
+                    message = "is neither text, lines, code nor the way to a field such as /a/b",
+                    defaultValue = AnswerForm.TEXT),
+            @Described.Input(
+                    name = "keepAs",
+                    label = "Keep the answer as",
+                    group = "Answer",
+                    text = "A name for it. Gateways read it as ${name}, and later commands as {{name}}. Several "
+                            + "nodes have to give the same answer. It is empty if the command fails.",
+                    kind = InputKind.NAME)
+        },
+        destructive = true)
+@Component
+public final class RunCommand implements Step {
+
+    private final DrawnCommand command;
+
+    RunCommand(DrawnCommand command) {
+        this.command = command;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        return command.run(assignment, SharedSteps.RUN_COMMAND);
+    }
+}

@@ -1,0 +1,271 @@
+package io.quiesce.steps.command;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.FilledLine;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.GivenByCall;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.Excerpt;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.transcript.Transcript;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Sample by a command",
+        version = 2,
+        text = "The step asks nodes how much is left to wait for. The command stands in the call of Wait until.",
+        check = CommandInputs.class,
+        parts = Drains.class,
+        inputs = {
+            @Described.Input(
+                    name = "nodes",
+                    label = "Nodes",
+                    group = "Where",
+                    text = "Which nodes may be asked. You can write all, node, a role, or names.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true,
+                    ofCall = true),
+            @Described.Input(
+                    name = "ask",
+                    label = "Which of them are asked?",
+                    group = "Where",
+                    text = "every: the wait ends when nothing is left on any of them. first: only the first node that "
+                            + "answers is asked, which suits a command that speaks for the whole cluster.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {SampleCommand.EVERY, "first"},
+                    defaultValue = SampleCommand.EVERY,
+                    ofCall = true),
+            @Described.Input(
+                    name = "command",
+                    label = "Command",
+                    group = "What",
+                    text = "One line for the shell of the node. It only reads, and is run again and again. "
+                            + CommandInputs.VALUES,
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
+                    ofCall = true),
+            @Described.Input(
+                    name = "left",
+                    label = "What is left?",
+                    group = "What",
+                    text = "code: nothing once the command exits 0. text: the number that it prints. lines: the "
+                            + "lines that it prints. /name/of/field: the number or the list in a field of the JSON "
+                            + "document that it prints. 0.0, [] and {} mean that nothing is left, and so does grep or "
+                            + "pgrep that finds nothing.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = AnswerForm.PATTERN,
+                    message = "is neither code, text, lines nor the way to a field such as /a/b",
+                    defaultValue = "code",
+                    ofCall = true),
+            @Described.Input(
+                    name = "errorOutput",
+                    label = "Error output is",
+                    group = "What",
+                    text =
+                            "suspect: if the command says that nothing is left and also prints on standard error, a "
+                                    + "person is asked. harmless: the command prints there even when all is well, as ceph does.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {"suspect", SampleCommand.HARMLESS},
+                    defaultValue = "suspect",
+                    ofCall = true),
+            @Described.Input(
+                    name = "unit",
+                    label = "What is counted",
+                    group = "What",
+                    text = "In the plural, such as placement groups.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    defaultValue = "things",
+                    ofCall = true)
+        },
+        doneWhen = "drained")
+@Component
+final class SampleCommand implements Step {
+
+    static final String EVERY = "every";
+    static final String HARMLESS = "harmless";
+
+    /** Failures bear the name of the phase that an editor calls, not that of this step. */
+    private static final String PHASE_NAME = "Wait until";
+
+    private static final String SKIPPING = "The run goes on without knowing whether anything is left to wait for.";
+    private static final Duration DEADLINE = Duration.ofMinutes(1);
+    private static final int MAX_LINE_IN_NOTE = 200;
+
+    private final ChosenNodes nodes;
+    private final RunValues values;
+    private final Drains drains;
+    private final FanOut fanOut;
+    private final Transcript transcript;
+
+    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains, FanOut fanOut, Transcript transcript) {
+        this.nodes = nodes;
+        this.values = values;
+        this.drains = drains;
+        this.fanOut = fanOut;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RunScope scope = nodes.scope(assignment.rootId());
+        List<Target> targets = nodes.of(assignment, scope);
+        String line = assignment.input("command");
+        Map<String, List<String>> placeholders = values.of(scope);
+        Function<Target, CommandResult> ask =
+                target -> assignment.runner().run(target, command(line, target, placeholders));
+        CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
+            throw refusal(line, fault);
+        });
+        // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
+        targets.forEach(target -> command(line, target, placeholders));
+        Poll poll = new Poll(assignment);
+        if (poll.asksEvery() && !targets.isEmpty()) {
+            fanOut.over(targets, ask).forEach(poll::add);
+        } else {
+            for (int i = 0; i < targets.size() && poll.left.isEmpty(); i++) {
+                poll.add(targets.get(i), ask.apply(targets.get(i)));
+            }
+        }
+        return poll.outcome(targets.size());
+    }
+
+    private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
+        Map<String, List<String>> here = new HashMap<>(placeholders);
+        here.put(CommandOrder.EACH, List.of(target.node()));
+        try {
+            return Command.read("wait-until", FilledLine.of(line).with(here), DEADLINE);
+        } catch (IllegalArgumentException unusable) {
+            throw refusal(line, CommandInputs.lineFault(line, unusable));
+        }
+    }
+
+    private static StepRefused refusal(String line, String why) {
+        return new StepRefused(Failure.of(PHASE_NAME, "Nothing was sent. " + why)
+                .withCommand(line, "")
+                .skippedBy(SKIPPING));
+    }
+
+    /** The answers of one sample. A call without {@code ask} or {@code errorOutput} is from a released diagram. */
+    private final class Poll {
+
+        private final Assignment assignment;
+        private final Map<Target, OutstandingWork> left = new TreeMap<>();
+        private final Map<Target, String> silent = new TreeMap<>();
+        private final Map<Target, String> withErrorOutput = new TreeMap<>();
+
+        Poll(Assignment assignment) {
+            this.assignment = assignment;
+        }
+
+        boolean asksEvery() {
+            return assignment.inputs().containsKey("ask")
+                    && !"first".equals(assignment.inputs().get("ask"));
+        }
+
+        void add(Target target, CommandResult result) {
+            Optional<OutstandingWork> work = result instanceof Exited exited ? read(target, exited) : Optional.empty();
+            if (work.isEmpty()) {
+                silent.put(target, Reading.endingText(result));
+                return;
+            }
+            left.put(target, work.get());
+            Exited exited = (Exited) result;
+            if (!exited.err().text().isBlank()
+                    && !HARMLESS.equals(assignment.inputs().get("errorOutput"))) {
+                withErrorOutput.put(
+                        target,
+                        "it says that nothing is left, but printed the error '%s'".formatted(Reading.lastLine(exited)));
+            }
+        }
+
+        private Optional<OutstandingWork> read(Target target, Exited exited) {
+            try {
+                return OutstandingWork.of(assignment.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+            } catch (IllegalArgumentException unreadable) {
+                throw new StepRefused(failure(Map.of(target, String.valueOf(unreadable.getMessage()))));
+            }
+        }
+
+        Outcome outcome(int nodeCount) {
+            if (left.isEmpty() || (asksEvery() && !silent.isEmpty())) {
+                return Outcome.disturbed(failure(silent));
+            }
+            long total =
+                    left.values().stream().mapToLong(OutstandingWork::number).sum();
+            if (total == 0 && !withErrorOutput.isEmpty() && assignment.inputs().containsKey("errorOutput")) {
+                return Outcome.disturbed(failure(withErrorOutput));
+            }
+            if (total == 0) {
+                noteDoubts(nodeCount);
+            }
+            String unit = assignment.inputs().getOrDefault("unit", "things");
+            return drains.sampled(assignment, GivenByCall.phaseOf(assignment), unit, total, rows(unit));
+        }
+
+        private List<DrainRow> rows(String unit) {
+            List<DrainRow> rows = new ArrayList<>();
+            left.forEach((target, work) -> {
+                work.names().forEach(name -> rows.add(new DrainRow(name, target.node(), "")));
+                if (left.size() > 1 && work.names().isEmpty() && work.number() > 0) {
+                    rows.add(new DrainRow(work.number() + " " + unit, target.node(), ""));
+                }
+            });
+            return rows;
+        }
+
+        private void noteDoubts(int nodeCount) {
+            withErrorOutput.forEach((target, why) -> note(target, why + ". The run goes on", "Error output is"));
+            if (nodeCount > 1 && !assignment.inputs().containsKey("ask")) {
+                String why = "it is the only one of %d nodes whose answer counted".formatted(nodeCount);
+                left.keySet().forEach(target -> note(target, why, "Which of them are asked?"));
+            }
+        }
+
+        private void note(Target target, String why, String field) {
+            transcript.note(
+                    assignment.rootId(),
+                    "%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
+                            .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
+        }
+
+        private Failure failure(Map<Target, String> why) {
+            return Failures.onNodes(PHASE_NAME, why, SKIPPING).withCommand(line(), "");
+        }
+
+        private String line() {
+            return assignment.input("command");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.quiesce.steps.drain;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.transcript.Decisions;
+import java.util.Set;
+
+/** The check with which every forceful step begins. */
+public final class ConfirmedForce {
+
+    private ConfirmedForce() {}
+
+    /**
+     * Returns the objects that two people agreed to force. The step must leave all others alone.
+     *
+     * @throws StepRefused unless one person made this choice and another confirmed it
+     */
+    public static Set<String> objects(Decisions decisions, Assignment assignment, String choice) {
+        String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
+        return decisions
+                .confirmed(assignment.rootId(), choice)
+                .orElseThrow(() ->
+                        new StepRefused(Failure.of(assignment.step(), text).skippedBy("Nothing is forced.")))
+                .objects();
+    }
+}

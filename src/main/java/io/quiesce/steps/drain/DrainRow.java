@@ -1,0 +1,66 @@
+package io.quiesce.steps.drain;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.quiesce.plan.Naming;
+import io.quiesce.plan.RemainingItem;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing that a drain still waits for, as samples store it and forms show it.
+ *
+ * @param percent how much of it is done; null if unknown
+ * @param disk the disk name that people know, as in {@link RemainingItem}
+ * @param usedBy the kind of thing that uses the disk; null if the drain waits for the disk itself
+ * @param bytes an upper bound of the size; null if the storage reports none
+ */
+public record DrainRow(
+        String what,
+        String node,
+        String state,
+        String left,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double percent,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String disk,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String usedBy,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long bytes) {
+
+    public DrainRow(String what, String node, String state) {
+        this(what, node, state, "");
+    }
+
+    public DrainRow(String what, String node, String state, String left) {
+        this(what, node, state, left, null);
+    }
+
+    public DrainRow(String what, String node, String state, String left, @Nullable Double percent) {
+        this(what, node, state, left, percent, null, null, null);
+    }
+
+    /** Returns {@code bytes} in human-readable form. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public @Nullable String size() {
+        return bytes == null ? null : Naming.size(bytes);
+    }
+
+    /** A volume that people know as a disk. */
+    public static DrainRow ofDisk(String what, String node, String state, String disk, OptionalLong bytes) {
+        return bytes.isEmpty()
+                ? new DrainRow(what, node, state, "", null, disk, null, null)
+                : new DrainRow(what, node, state, Naming.size(bytes.getAsLong()), null, disk, null, bytes.getAsLong());
+    }
+
+    /** Something that still uses a disk. */
+    public static DrainRow ofUser(String what, String node, String disk, String kind, String usedBy) {
+        return new DrainRow(what, node, disk, kind, null, disk, usedBy, null);
+    }
+
+    /** The name by which a decision covers this row. A volume keeps its name when it moves to another node. */
+    public String key() {
+        if (usedBy != null) {
+            return disk + ": " + what;
+        }
+        return disk == null ? node + "/" + what : what;
+    }
+}

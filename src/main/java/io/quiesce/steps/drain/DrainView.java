@@ -1,0 +1,65 @@
+package io.quiesce.steps.drain;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.plan.Moments;
+import io.quiesce.plan.Naming;
+import io.quiesce.plan.Remainder;
+import io.quiesce.plan.RemainingCount;
+import io.quiesce.plan.RemainingItem;
+import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
+import io.quiesce.steps.drain.Drains.Outlook;
+import io.quiesce.transcript.Sample;
+import java.util.List;
+
+/**
+ * The drain as its form shows it; see the catalogue of the processes.
+ *
+ * @param name the name under which the whole list is stored
+ * @param trend the progress so far, in one sentence
+ * @param forecast how long the rest will take; empty if unknown
+ */
+record DrainView(
+        String name,
+        String unit,
+        long left,
+        long total,
+        String why,
+        String verdict,
+        String trend,
+        String forecast,
+        String since,
+        String updated,
+        List<DrainRow> rows) {
+
+    static DrainView of(String name, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+        Sample latest = progress.latest();
+        boolean stuck = progress.verdict() == DrainVerdict.STUCK;
+        String pace = outlook.moving() ? "moving" : "slow";
+        String forecast = outlook.forecast()
+                .map(left -> "about " + Durations.text(left) + " more, if it goes on like this")
+                .orElse("");
+        return new DrainView(
+                name,
+                Naming.unit(latest.total(), latest.unit()),
+                latest.left(),
+                latest.total(),
+                stuck ? "stuck" : "limit",
+                stuck ? "stuck" : pace,
+                trend(progress, rows),
+                stuck ? "" : forecast,
+                Moments.text(progress.samples().get(0).at()),
+                Moments.text(latest.at()),
+                rows);
+    }
+
+    private static String trend(DrainProgress progress, List<DrainRow> rows) {
+        Sample latest = progress.latest();
+        List<RemainingCount> counts = progress.samples().stream()
+                .map(sample -> new RemainingCount(sample.at(), sample.left()))
+                .toList();
+        List<RemainingItem> items = rows.stream()
+                .map(row -> new RemainingItem(row.what(), row.disk(), row.usedBy(), row.bytes()))
+                .toList();
+        return new Remainder(latest.unit(), latest.total(), counts, items).sentence(latest.at());
+    }
+}

@@ -1,0 +1,186 @@
+package io.quiesce.steps.drain;
+
+import io.quiesce.basics.Json;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.ListedObject;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.runtime.ProcessInstance;
+import org.camunda.bpm.engine.runtime.VariableInstance;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Stores the samples of a drain and turns them into variables for the diagram and the form. */
+@Described.Part(
+        inputs =
+                @Described.Input(
+                        name = "drainRebasedAt",
+                        label = "Waiting anew since",
+                        text = "When a person last chose to wait, as the step that arms the limit again writes it."
+                                + " From then on the run counts whether anything moves.",
+                        kind = InputKind.TEXT,
+                        variable = true),
+        sets = {
+            @Described.Sets(name = "drained", text = "true if nothing is left"),
+            @Described.Sets(
+                    name = "drainStuck",
+                    text = "true if nothing has become less for too long (quiesce.drain.stuck-after)"),
+            @Described.Sets(name = "nextSample", text = "how long to wait until the next sample, as a duration"),
+            @Described.Sets(
+                    name = "drain",
+                    text = "what is left, the trend and the forecast, for the form of the decision")
+        })
+@Component
+public final class Drains {
+
+    static final int MOST_ROWS = 100;
+
+    private final Transcript transcript;
+    private final DrainSettings settings;
+    private final ObjectProvider<RuntimeService> runtime;
+    private final Clock clock;
+
+    Drains(Transcript transcript, DrainSettings settings, ObjectProvider<RuntimeService> runtime, Clock clock) {
+        this.transcript = transcript;
+        this.settings = settings;
+        this.runtime = runtime;
+        this.clock = clock;
+    }
+
+    /** How long the rest of a drain will take, and whether its recent samples show progress. */
+    record Outlook(Optional<Duration> forecast, boolean moving) {}
+
+    /**
+     * Stores a sample. The outcome says whether the drain is finished or stuck, and when to sample again.
+     *
+     * @param drain the name of the drain within the run
+     * @param rows one row for each thing that is left; empty when the drain is finished
+     */
+    public Outcome sampled(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
+        return outcome(drain, progress, byAmount(progress), rows);
+    }
+
+    /**
+     * As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. A decision
+     * applies to such a wait as a whole.
+     */
+    public Outcome sampled(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
+        list(assignment, drain, rows, row -> "");
+        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
+        return outcome(drain, progress, byAmount(progress), rows);
+    }
+
+    /**
+     * Like {@link #sampled}, for slow items whose rows show their own progress. A changed row counts as progress too,
+     * and the forecast comes from the percentages.
+     */
+    public Outcome sampledWithProgress(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
+        Instant changed = lastChange(progress.samples());
+        List<SampledRows> looks = progress.recent().stream()
+                .map(sample -> new SampledRows(sample.at(), read(sample)))
+                .toList();
+        return outcome(drain, progress.rebasedAt(changed), byPercent(progress, looks), rows);
+    }
+
+    private static Instant lastChange(List<Sample> samples) {
+        Sample last = samples.get(0);
+        for (Sample sample : samples) {
+            if (!sample.rest().equals(last.rest())) {
+                last = sample;
+            }
+        }
+        return last.at();
+    }
+
+    static Outlook byAmount(DrainProgress progress) {
+        return new Outlook(progress.forecast(), progress.forecast().isPresent());
+    }
+
+    /** @param looks the rows of the recent samples */
+    static Outlook byPercent(DrainProgress progress, List<SampledRows> looks) {
+        List<Sample> recent = progress.recent();
+        boolean moving = lastChange(recent).isAfter(recent.get(0).at());
+        return new Outlook(PercentForecast.of(looks), moving);
+    }
+
+    /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
+    public List<DrainRow> read(Sample sample) {
+        return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
+    }
+
+    private static Outcome outcome(String drain, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+        DrainVerdict verdict = progress.verdict();
+        return Outcome.done(
+                Map.of(
+                        "drained", verdict == DrainVerdict.DRAINED,
+                        "drainStuck", verdict == DrainVerdict.STUCK,
+                        "nextSample", progress.pause(outlook.forecast()).toString()),
+                Map.of("drain", DrainView.of(drain, progress, outlook, bounded(rows))));
+    }
+
+    /** Stores a sample and returns all samples of the drain, oldest first. */
+    public List<Sample> keep(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
+        list(assignment, drain, rows, DrainRow::key);
+        return keep(assignment, drain, unit, rows.size(), rows);
+    }
+
+    private void list(Assignment assignment, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+        transcript.recordList(
+                assignment.workId(),
+                drain,
+                rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
+    }
+
+    private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
+        List<Sample> before = transcript.samples(assignment.rootId(), drain);
+        long total = before.stream().mapToLong(Sample::total).max().orElse(0);
+        Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
+        transcript.recordSample(assignment.rootId(), drain, sample);
+        return Stream.concat(before.stream(), Stream.of(sample)).toList();
+    }
+
+    /** Counts from when a person last chose "wait", even if that happened during this sample. */
+    private DrainProgress progress(Assignment assignment, List<Sample> samples) {
+        Stream<String> given = Stream.ofNullable(assignment.inputs().get("drainRebasedAt"));
+        Instant rebased = Stream.concat(given, rebasedNow(assignment))
+                .filter(text -> !text.isBlank())
+                .map(Instant::parse)
+                .max(Comparator.naturalOrder())
+                .orElse(samples.get(0).at());
+        return new DrainProgress(samples, rebased, settings.stuckAfter());
+    }
+
+    private Stream<String> rebasedNow(Assignment assignment) {
+        RuntimeService engine = runtime.getObject();
+        String[] instances =
+                engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.rootId()).list().stream()
+                        .map(ProcessInstance::getId)
+                        .toArray(String[]::new);
+        var variables = engine.createVariableInstanceQuery().processInstanceIdIn(instances);
+        return variables.variableName("drainRebasedAt").list().stream()
+                .map(VariableInstance::getValue)
+                .filter(String.class::isInstance)
+                .map(String.class::cast);
+    }
+
+    private static List<DrainRow> bounded(List<DrainRow> rows) {
+        return List.copyOf(rows.subList(0, Math.min(rows.size(), MOST_ROWS)));
+    }
+}

@@ -1,0 +1,116 @@
+package io.quiesce.steps.hosts;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.command.Target;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.Ownership.Contradicted;
+import io.quiesce.steps.hosts.Ownership.OfAnother;
+import io.quiesce.steps.hosts.Ownership.Own;
+import io.quiesce.steps.hosts.Ownership.Unproved;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Turns the ownership of a cluster's management controllers into findings. Pure.
+ *
+ * @param ownerships the verdict on each node's controller
+ * @param places the address of each node's controller
+ * @param silent the reason for each controller that was asked and reported no power state
+ */
+record ControllerFindings(
+        String cluster, Map<Target, Ownership> ownerships, Map<Target, String> places, Map<Target, String> silent) {
+
+    /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
+    List<Finding> ofShutdown() {
+        List<Finding> findings = new ArrayList<>(contradictions());
+        findings.addAll(silentControllers("it cannot tell whether the node is off, nor switch it on again"));
+        otherOwners()
+                .forEach((target, owner) -> findings.add(needsConsent(
+                        target.node(), ControllerSentences.cannotTellOff(places.get(target), owner.node()))));
+        return findings;
+    }
+
+    /** For a plan that switches nodes on, and may cut their power. */
+    List<Finding> ofRestart() {
+        List<Finding> findings = new ArrayList<>(contradictions());
+        findings.addAll(silentControllers("a person has to switch the node on"));
+        otherOwners()
+                .forEach((target, owner) -> findings.add(
+                        blocks(target.node(), ControllerSentences.wrongInInventory(places.get(target), owner.node()))));
+        List<String> proved = nodes(Own.class);
+        List<String> unproved = nodes(Unproved.class);
+        if (!unproved.isEmpty()) {
+            String provedNames = proved.isEmpty() ? "none" : String.join(", ", proved);
+            findings.add(informs(cluster, ControllerSentences.unproved(String.join(", ", unproved), provedNames)));
+        } else if (!proved.isEmpty()) {
+            findings.add(informs(cluster, "Every controller is proved to be that of its node."));
+        }
+        return findings;
+    }
+
+    /** Why the power of a node is not cut through its controller; empty if it may be. */
+    Optional<String> notToCut(Target target) {
+        List<Finding> contradictions = contradictions();
+        if (!contradictions.isEmpty()) {
+            return Optional.of(
+                    "its power is not cut from here. " + contradictions.get(0).text());
+        }
+        Ownership ownership = ownerships.get(target);
+        if (ownership instanceof Own) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                ownership instanceof OfAnother other
+                        ? ControllerSentences.cutsAnother(
+                                places.get(target), other.owner().node(), target.node())
+                        : ControllerSentences.mayCutAnother(places.get(target), target.node()));
+    }
+
+    /** Why a node is not switched on through its controller; empty if it may be. */
+    Optional<String> notToSwitchOn(Target target) {
+        return Optional.ofNullable(otherOwners().get(target))
+                .map(owner -> ControllerSentences.switchesAnotherOn(places.get(target), owner.node(), target.node()));
+    }
+
+    /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
+    private List<Finding> silentControllers(String consequence) {
+        List<Finding> findings = new ArrayList<>();
+        silent.forEach((target, why) -> {
+            String text = ControllerSentences.controllerTellsNothing(places.get(target), why, consequence);
+            findings.add(needsConsent(target.node(), text).ofKind("controller"));
+        });
+        return findings;
+    }
+
+    private List<Finding> contradictions() {
+        List<Finding> findings = new ArrayList<>();
+        ownerships.forEach((target, ownership) -> {
+            if (ownership instanceof Contradicted contradicted) {
+                String owner = contradicted.owner().map(Target::node).orElse("another machine");
+                findings.add(blocks(
+                        target.node(), ControllerSentences.contradicted(target.node(), places.get(target), owner)));
+            }
+        });
+        return findings;
+    }
+
+    private Map<Target, Target> otherOwners() {
+        return ownerships.entrySet().stream()
+                .filter(entry -> entry.getValue() instanceof OfAnother)
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> ((OfAnother) entry.getValue()).owner()));
+    }
+
+    private List<String> nodes(Class<? extends Ownership> kind) {
+        return ownerships.entrySet().stream()
+                .filter(entry -> kind.isInstance(entry.getValue()))
+                .map(entry -> entry.getKey().node())
+                .sorted()
+                .toList();
+    }
+}

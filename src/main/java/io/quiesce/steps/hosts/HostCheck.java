@@ -1,0 +1,198 @@
+package io.quiesce.steps.hosts;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Programs;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.hosts.Identity;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DiagramFindings;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.applications.RunningApplications;
+import io.quiesce.steps.hosts.HostProbe.InspectedHost;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/**
+ * The pre-flight check of the hosts, for every stack: identity, boot id, clock and tools. It locks the machines for the
+ * run and stores what {@link SameMachines} compares before each change. Changes no host.
+ */
+@Component
+public final class HostCheck {
+
+    /** A larger clock offset needs consent. Services may fail if the clock jumps far after a restart. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);
+
+    private final ChosenNodes nodes;
+    private final DeployedDiagram diagrams;
+    private final DiagramFindings diagramFindings;
+    private final HostProbe probe;
+    private final HostTools tools;
+    private final RunMachines machines;
+    private final OwnControllers controllers;
+    private final EngineHost engineHost;
+    private final RunningApplications applications;
+    private final StillThere stillThere;
+
+    HostCheck(
+            ChosenNodes nodes,
+            DeployedDiagram diagrams,
+            DiagramFindings diagramFindings,
+            HostProbe probe,
+            HostTools tools,
+            RunMachines machines,
+            OwnControllers controllers,
+            EngineHost engineHost,
+            RunningApplications applications,
+            StillThere stillThere) {
+        this.nodes = nodes;
+        this.diagrams = diagrams;
+        this.diagramFindings = diagramFindings;
+        this.probe = probe;
+        this.tools = tools;
+        this.machines = machines;
+        this.controllers = controllers;
+        this.engineHost = engineHost;
+        this.applications = applications;
+        this.stillThere = stillThere;
+    }
+
+    /**
+     * Adds the findings about the hosts to those of a stack, and sorts them.
+     *
+     * @param answering the nodes that answered the stack's own probes; the stack reports the others
+     * @param goingOff the nodes that the stack's own steps shut down
+     */
+    public List<Finding> addTo(
+            List<Finding> ofStack, Assignment assignment, Collection<String> answering, Collection<String> goingOff) {
+        return Stream.concat(ofStack.stream(), check(assignment, answering, goingOff, false).stream())
+                .sorted()
+                .toList();
+    }
+
+    /** Checks every node, for a runbook that has no probes of a stack. */
+    public List<Finding> ofAllNodes(Assignment assignment, boolean mayBeOff) {
+        List<String> all = nodes.scope(assignment.rootId()).cluster().nodeNames();
+        return check(assignment, all, List.of(), mayBeOff).stream().sorted().toList();
+    }
+
+    private List<Finding> check(
+            Assignment assignment, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff) {
+        String runId = assignment.rootId();
+        CommandRunner runner = assignment.runner();
+        RunScope scope = nodes.scope(runId);
+        List<DrawnAct> acts = diagrams.of(runId).acts();
+        List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
+        Map<Target, InspectedHost> up = new TreeMap<>();
+        probe.at(scope.targets(List.copyOf(probed)), programs(acts, scope), runner)
+                .forEach((target, reading) -> {
+                    reading.asOptional().ifPresent(host -> up.put(target, host));
+                    if (!scope.leaveOut().has(target.node())) {
+                        findings.addAll(findingsOf(target.node(), reading, mayBeOff));
+                    }
+                });
+        findings.addAll(machines.keep(
+                runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
+        findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner));
+        List<String> answering = up.keySet().stream().map(Target::node).toList();
+        findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
+        Set<String> going = goingOff(acts, scope);
+        goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
+        findings.addAll(beforeOff(scope, going, up.values(), runner));
+        findings.addAll(leftOut(scope, runner));
+        return findings;
+    }
+
+    private List<Finding> beforeOff(
+            RunScope scope, Set<String> going, Collection<InspectedHost> up, CommandRunner runner) {
+        if (going.isEmpty()) {
+            return List.of();
+        }
+        List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
+        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, going, engineHost.ids()));
+        // a swapped BMC shows at both of its nodes, so the nodes that stay on count too
+        controllers.beforeShutdown(scope.cluster().name(), runner).stream()
+                .filter(finding -> !scope.leaveOut().has(finding.subject()))
+                .forEach(findings::add);
+        return findings;
+    }
+
+    private List<Finding> leftOut(RunScope scope, CommandRunner runner) {
+        List<String> leftOut = scope.cluster().nodeNames().stream()
+                .filter(scope.leaveOut()::has)
+                .toList();
+        return leftOut.isEmpty()
+                ? List.of()
+                : stillThere.ask(scope.targets(leftOut), runner).entrySet().stream()
+                        .map(node -> LeaveOut.ofNode(node.getKey().node(), node.getValue()))
+                        .toList();
+    }
+
+    /** Returns the programs that each node needs, as far as the commands of the diagram show it. */
+    static Map<String, Set<String>> programs(List<DrawnAct> acts, RunScope scope) {
+        Map<String, Set<String>> programs = new TreeMap<>();
+        for (DrawnAct act : acts) {
+            Map<String, String> inputs = act.inputs();
+            List<String> nodes = scope.selectedNodes(inputs.getOrDefault("nodes", ""));
+            String askOn = inputs.getOrDefault("askOn", "");
+            List<String> checkingNodes = askOn.isBlank() ? nodes : scope.selectedNodes(askOn);
+            addPrograms(inputs.getOrDefault("command", ""), nodes, programs);
+            addPrograms(inputs.getOrDefault("before", ""), checkingNodes, programs);
+            addPrograms(inputs.getOrDefault("after", ""), checkingNodes, programs);
+        }
+        return programs;
+    }
+
+    private static void addPrograms(String line, List<String> nodes, Map<String, Set<String>> programs) {
+        for (String program : Programs.of(line)) {
+            nodes.forEach(node ->
+                    programs.computeIfAbsent(node, any -> new TreeSet<>()).add(program));
+        }
+    }
+
+    /** Returns the nodes that the diagram shuts down. */
+    static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
+        Set<String> going = new TreeSet<>();
+        for (DrawnAct act : acts) {
+            if (act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS)) {
+                going.addAll(scope.remainingNodes(act.inputs().getOrDefault("nodes", "")));
+            }
+        }
+        return going;
+    }
+
+    static List<Finding> findingsOf(String node, Reading<InspectedHost> reading, boolean mayBeOff) {
+        if (reading instanceof Reading.NotRead<InspectedHost> silent) {
+            String text = "The node does not answer: %s.".formatted(silent.why());
+            return List.of(mayBeOff ? Finding.informs(node, text) : Finding.blocks(node, text));
+        }
+        InspectedHost seen = reading.orElseThrow();
+        List<Finding> findings = new ArrayList<>();
+        if (seen.skew().compareTo(MAX_CLOCK_SKEW) > 0) {
+            String text =
+                    "The clock is off by at least %d s.".formatted(seen.skew().toSeconds());
+            findings.add(Finding.needsConsent(node, text).ofKind("clock"));
+        }
+        if (!seen.lacks().isEmpty()) {
+            // only informs, since the programs are guessed from the words of the command line
+            String text = "Programs seem to be missing that commands of the diagram call: %s."
+                    .formatted(String.join(", ", seen.lacks()));
+            findings.add(Finding.informs(node, text));
+        }
+        return findings;
+    }
+}

@@ -1,0 +1,89 @@
+package io.quiesce.steps.hosts;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Section;
+import io.quiesce.command.Sections;
+import io.quiesce.command.Sends;
+import io.quiesce.command.Target;
+import io.quiesce.plan.Finding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/**
+ * Checks that each node has the programs that acts need, a suitable {@code ps} and room for command state. Without this
+ * early check, a run would fail halfway.
+ */
+@Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
+@Component
+final class HostTools {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final String WHAT = "the programs of a node";
+
+    private static final String LOOK =
+            """
+            missing() { for name; do command -v "$name" >/dev/null || echo "$name"; done; }
+            section missing missing env setsid ps awk mkdir rm mv cat dd head wc sha256sum sleep
+            listed() { ps axeww -o pid=,ppid=,sid=,stat=,command= >/dev/null; }
+            section ps listed
+            room() {
+              umask 077; mkdir -p .quiesce && dd if=/dev/zero of=".quiesce/try.$$" bs=4096 count=1 2>&1; rc=$?
+              rm -f ".quiesce/try.$$"; return $rc
+            }
+            section room room
+            """;
+
+    private final FanOut fanOut;
+
+    HostTools(FanOut fanOut) {
+        this.fanOut = fanOut;
+    }
+
+    /** Returns a finding with a remedy for each unmet requirement. Other probes report the silent nodes. */
+    List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
+        List<Finding> findings = new ArrayList<>();
+        if (!nodes.isEmpty()) {
+            fanOut.over(nodes, target -> look(target, runner)).forEach((target, reading) -> reading.asOptional()
+                    .orElse(List.of())
+                    .forEach(text -> findings.add(Finding.blocks(target.node(), text))));
+        }
+        return findings;
+    }
+
+    private static Reading<List<String>> look(Target target, CommandRunner runner) {
+        return Reading.readable(() -> Reading.of(
+                runner.run(target, Command.read("host-tools", script(), DEADLINE)),
+                exited -> new Reading.Read<>(lacks(Sections.read(WHAT, exited)))));
+    }
+
+    static String script() {
+        return Sections.PRELUDE + LOOK + Sections.END;
+    }
+
+    static List<String> lacks(Sections sections) {
+        List<String> lacks = new ArrayList<>();
+        Section missing = sections.get(WHAT, "missing");
+        if (!missing.lines().isEmpty()) {
+            lacks.add("Programs are missing that every command needs: %s. Install them."
+                    .formatted(String.join(", ", missing.lines())));
+        }
+        Section ps = sections.get(WHAT, "ps");
+        if (!ps.ok() && !missing.lines().contains("ps")) {
+            lacks.add(
+                    "Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install procps, or put it first in PATH.");
+        }
+        Section room = sections.get(WHAT, "room");
+        if (!room.ok()) {
+            lacks.add(
+                    "Nothing can be written into .quiesce in the home directory of the login, where commands keep their state: %s. Make room there, or mount it writable."
+                            .formatted(String.join("; ", room.lines())));
+        }
+        return lacks;
+    }
+}

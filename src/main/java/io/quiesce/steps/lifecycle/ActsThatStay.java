@@ -1,0 +1,40 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.plan.StepKind;
+import io.quiesce.steps.plan.DrawnPlan;
+import io.quiesce.steps.plan.DrawnRow;
+import io.quiesce.steps.plan.RowMark;
+import io.quiesce.transcript.Transcript.ActLine;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Names the diagram's own acts that remain after an abort. Only the editor knows how to undo them. Pure. */
+final class ActsThatStay {
+
+    private ActsThatStay() {}
+
+    /** Returns empty if the run carried out none of these acts. */
+    static Optional<String> sentence(List<DrawnRow> rows, Set<ActLine> sentLines) {
+        List<DrawnRow> changes = rows.stream()
+                .filter(row -> row.kind() == StepKind.change && row.mark() != RowMark.REMOVED)
+                .toList();
+        String steps = changes.stream()
+                .filter(row -> sentLines.stream().anyMatch(sent -> isOf(row, changes, sent)))
+                .map(DrawnRow::step)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return steps.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Nothing takes back what these steps have done: %s".formatted(steps));
+    }
+
+    /** Calls of one phase share a task. They are told apart by the command line, up to its first unknown value. */
+    private static boolean isOf(DrawnRow row, List<DrawnRow> rows, ActLine sent) {
+        boolean isAlone =
+                rows.stream().filter(other -> other.task().equals(row.task())).count() == 1;
+        String knownStart = row.what().split(DrawnPlan.GAP, 2)[0];
+        return sent.task().equals(row.task()) && (isAlone || sent.line().startsWith(knownStart));
+    }
+}

@@ -1,0 +1,117 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.ActGuard;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.power.Power;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.Decisions;
+import java.beans.Introspector;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stands between every step and the hosts. In a runbook that has an approval, no change passes before it. After it, no
+ * command of the diagram passes that the plan does not list. Thread-safe.
+ */
+@Component
+final class ApprovalGuard implements ActGuard {
+
+    private final Plans plans;
+    private final AnyPlan listed;
+    private final DeployedDiagram diagrams;
+    private final Decisions decisions;
+
+    ApprovalGuard(Plans plans, AnyPlan listed, DeployedDiagram diagrams, Decisions decisions) {
+        this.plans = plans;
+        this.listed = listed;
+        this.diagrams = diagrams;
+        this.decisions = decisions;
+    }
+
+    /** The runner throws {@link StepRefused} instead of sending a command that may not pass. */
+    @Override
+    public CommandRunner guarded(Assignment assignment, Step step) {
+        // a clean-up removes only what the run itself has made, and must work whatever has become of the plan
+        return step instanceof CleanUpRun || step instanceof CleanUpDeletedRun
+                ? assignment.runner()
+                : new Guarded(
+                        assignment, Introspector.decapitalize(step.getClass().getSimpleName()));
+    }
+
+    private boolean awaitsApproval(String runId) {
+        if (plans.of(runId).map(StoredPlan::approvedBy).isPresent()) {
+            return false;
+        }
+        Outline runbook = diagrams.of(runId).runbook().outline();
+        // without a survey there is no plan, and the answer to the editor's own question is all the approval there is
+        return runbook.hasApproval()
+                && (runbook.hasSurvey()
+                        || decisions
+                                .latest(runId, decision -> decision.is("approve"))
+                                .isEmpty());
+    }
+
+    /** Checks the first read-only command and the first change of one execution of a step. */
+    private final class Guarded implements CommandRunner {
+
+        private final Assignment assignment;
+        private final String bean;
+        private boolean mayRead;
+        private boolean mayChange;
+
+        Guarded(Assignment assignment, String bean) {
+            this.assignment = assignment;
+            this.bean = bean;
+        }
+
+        @Override
+        public CommandResult run(Target target, Command command) {
+            if (command.kind().isAct() || Power.isChange(command)) {
+                checkChange();
+            } else {
+                checkRead();
+            }
+            return assignment.runner().run(target, command);
+        }
+
+        private synchronized void checkChange() {
+            if (!mayChange && awaitsApproval(assignment.rootId())) {
+                throw ApprovedPlan.refusal(
+                        "This step would change a host, but the runbook has an approval and nobody has given it yet. "
+                                + "The change was not sent. Draw the step after the approval.");
+            }
+            if (!mayChange && SharedSteps.isListed(bean)) {
+                listed.require(assignment, bean);
+            }
+            mayChange = true;
+        }
+
+        private synchronized void checkRead() {
+            if (!mayRead && SharedSteps.isListed(bean)) {
+                listed.requireRead(assignment, bean);
+            }
+            mayRead = true;
+        }
+
+        @Override
+        public void forget(Target target, String id) {
+            assignment.runner().forget(target, id);
+        }
+
+        @Override
+        public CommandResult stop(Target target, String idPrefix) {
+            return assignment.runner().stop(target, idPrefix);
+        }
+    }
+}

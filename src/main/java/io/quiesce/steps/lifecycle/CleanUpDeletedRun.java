@@ -1,0 +1,68 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Leases;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Cleans up after a deleted run, records the state of its nodes and releases its lease. No diagram uses this step. Past
+ * the point of no return it stops nothing, and keeps the lease until an administrator has checked the cluster.
+ */
+@Component
+final class CleanUpDeletedRun implements Step {
+
+    private final Step cleanUp;
+    private final Step reportNodeStates;
+    private final Leases leases;
+    private final List<StackSupport> stacks;
+    private final Transcript transcript;
+    private final KeepDebts debts;
+
+    CleanUpDeletedRun(
+            @Qualifier("cleanUpRun") Step cleanUp,
+            @Qualifier("reportNodeStates") Step reportNodeStates,
+            Leases leases,
+            List<StackSupport> stacks,
+            Transcript transcript,
+            KeepDebts debts) {
+        this.cleanUp = cleanUp;
+        this.reportNodeStates = reportNodeStates;
+        this.leases = leases;
+        this.stacks = stacks;
+        this.transcript = transcript;
+        this.debts = debts;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        Optional<String> noWayBack = stacks.stream()
+                .flatMap(stack -> stack.noWayBack(rootId).stream())
+                .findFirst();
+        if (noWayBack.isPresent()) {
+            leases.keepAsEffectUnknown(rootId);
+            String kept = ": nothing was ended, and the cluster is kept until an administrator has looked at it.";
+            transcript.note(rootId, noWayBack.get() + kept);
+            return Outcome.done();
+        }
+        if (assignment.round() == 0) {
+            transcript.note(rootId, "Now its remote work is ended, and what it created is removed.");
+        }
+        Outcome outcome = cleanUp.run(assignment);
+        debts.over(rootId);
+        if (outcome instanceof Outcome.Done) {
+            reportNodeStates.run(assignment);
+            if (!leases.isEffectUnknown(rootId)) {
+                leases.release(rootId);
+            }
+        }
+        return outcome;
+    }
+}

@@ -1,0 +1,59 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.command.Reading;
+import io.quiesce.steps.support.StackRemains;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Collects the results of a clean-up and puts them into sentences. Not thread-safe.
+ *
+ * @param done one sentence for each thing that is clean
+ * @param left one sentence for each thing that is not known to be clean
+ * @param unknown nodes where an act may still be running: it is not known to have ended or been stopped
+ * @param goingOff nodes that were recently asked to shut down and are not off yet
+ */
+record CleanUpReport(List<String> done, List<String> left, List<String> unknown, List<String> goingOff) {
+
+    CleanUpReport() {
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    void add(StackRemains remains) {
+        done.addAll(remains.done());
+        left.addAll(remains.left());
+    }
+
+    void add(ProcessStop stop, ProcessStop.ProcessVerdict verdict) {
+        switch (verdict) {
+            case NOT_IN_INVENTORY -> addUnasked(stop);
+            case PROVED_OFF -> done.add(stop.node() + ": is off, so nothing runs there");
+            case OFF_AS_ASKED -> done.add(stop.node() + ": went off, as this run had asked it to");
+            case GOING_OFF -> goingOff.add(stop.node());
+            case ALL_ENDED -> done.add(stop.node() + ": 0 processes left");
+            case MAY_REMAIN -> addLeft(stop, remainder(stop));
+        }
+    }
+
+    private void addUnasked(ProcessStop stop) {
+        String why = "was not asked, because the inventory does not have it any more";
+        if (stop.hasOpenAct()) {
+            addLeft(stop, why + "; an act of this run may go on there");
+        } else {
+            done.add(stop.node() + ": " + why + "; no act of this run was going on there");
+        }
+    }
+
+    private void addLeft(ProcessStop stop, String text) {
+        left.add(stop.node() + ": " + text);
+        if (stop.hasOpenAct()) {
+            unknown.add(stop.node());
+        }
+    }
+
+    private static String remainder(ProcessStop stop) {
+        return stop.processCount()
+                .map(count -> count + " processes left")
+                .orElseGet(() -> "could not be asked what still runs there: " + Reading.endingText(stop.result()));
+    }
+}

@@ -1,0 +1,93 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.steps.plan.DrawnRow;
+import io.quiesce.steps.plan.PlanBody;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Runs after a run is aborted or abandoned. Also names the steps whose effects remain, such as a flag they set. */
+@Described(
+        name = "Clean up",
+        text = "Ends what the run still does on the nodes and removes what it created there: snapshots, "
+                + "job directories, files of probes. What cannot be removed is named in the run. A cluster "
+                + "on which an act may go on is kept until an administrator has looked.",
+        destructive = true,
+        raisesStepFailed = false)
+@Component
+final class CleanUpRun implements Step {
+
+    static final int TRIES = 3;
+    static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    private final CleanUp cleanUp;
+    private final Plans plans;
+    private final Leases leases;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript, Clock clock) {
+        this.cleanUp = cleanUp;
+        this.plans = plans;
+        this.leases = leases;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        CleanUpReport report = cleanUp.run(assignment);
+        if (!report.goingOff().isEmpty()) {
+            return waitFor(report.goingOff(), assignment);
+        }
+        if (!report.left().isEmpty() && assignment.round() < TRIES - 1) {
+            return Outcome.again(PAUSE);
+        }
+        report.done().forEach(sentence -> transcript.note(rootId, sentence));
+        report.left().forEach(sentence -> transcript.note(rootId, "Left behind: " + sentence));
+        actsThatStay(rootId).ifPresent(sentence -> transcript.note(rootId, sentence));
+        if (!report.unknown().isEmpty()) {
+            leases.keepAsEffectUnknown(rootId);
+            transcript.note(
+                    rootId,
+                    "What this run began on %s may go on: the cluster is kept until an administrator has looked at it."
+                            .formatted(String.join(", ", report.unknown())));
+        }
+        return Outcome.done();
+    }
+
+    private Optional<String> actsThatStay(String rootId) {
+        Optional<List<DrawnRow>> rows = plans.of(rootId).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(rootId));
+    }
+
+    /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
+    private Outcome waitFor(List<String> goingOff, Assignment assignment) {
+        if (assignment.round() == 0) {
+            transcript.note(
+                    assignment.rootId(),
+                    "This run has just asked %s to go off, which cannot be taken back: it is waited for."
+                            .formatted(String.join(", ", goingOff)));
+        }
+        return Outcome.again(
+                Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), PAUSE, LONGEST_PAUSE));
+    }
+
+    @Override
+    public boolean endsOvertaken() {
+        return true;
+    }
+}

@@ -1,0 +1,81 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.execution.api.Step;
+import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
+import io.quiesce.runbooks.RunOver;
+import io.quiesce.steps.applications.HaltApplications;
+import io.quiesce.steps.applications.StartApplications;
+import io.quiesce.steps.command.ActByCommand;
+import io.quiesce.steps.command.RunCommand;
+import io.quiesce.steps.power.ShutDownHosts;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.transcript.Debts;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.Question;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** Records the debts of a finished run. They determine how its end is labelled. */
+@Component
+final class KeepDebts implements RunOver {
+
+    /** Each skip of one of these steps is a debt. {@link StackSupport} reports the debts of the steps of a stack. */
+    private static final Set<String> STEPS_OF_NO_STACK = Set.of(
+            Step.beanOf(RunCommand.class),
+            Step.beanOf(ActByCommand.class),
+            SharedSteps.SAMPLE_COMMAND,
+            Step.beanOf(HaltApplications.class),
+            Step.beanOf(StartApplications.class));
+
+    private final List<StackSupport> stacks;
+    private final Decisions decisions;
+    private final RunValues records;
+    private final Debts debts;
+
+    KeepDebts(List<StackSupport> stacks, Decisions decisions, RunValues records, Debts debts) {
+        this.stacks = stacks;
+        this.decisions = decisions;
+        this.records = records;
+        this.debts = debts;
+    }
+
+    @Override
+    public void over(String rootId) {
+        for (StackSupport stack : stacks) {
+            stack.owed(rootId).forEach(debt -> debts.keep(rootId, debt));
+        }
+        Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
+        int leftOut = stepsLeftOut(decisions.of(rootId));
+        if (leftOut > 0) {
+            debts.keep(rootId, new Debt(DebtKind.STEPS, leftOut, List.of()));
+        }
+    }
+
+    /** Counts the skipped steps, and the waits that two people cut short. */
+    static int stepsLeftOut(List<Decision> decisions) {
+        return (int) decisions.stream()
+                .filter(decision -> (decision.is(Decision.SKIP) && STEPS_OF_NO_STACK.contains(decision.step()))
+                        || endsAWait(decision))
+                .count();
+    }
+
+    /** A question that was answered before the first sample has no step. */
+    private static boolean endsAWait(Decision decision) {
+        return decision.isConfirmed(Decision.PROCEED)
+                && (decision.step().equals(SharedSteps.SAMPLE_COMMAND)
+                        || (decision.step().isEmpty() && decision.question() == Question.LONG_WAIT));
+    }
+
+    /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */
+    private Set<String> stayOn(String rootId) {
+        Set<String> on = new TreeSet<>(decisions.skipped(rootId, ShutDownHosts.PHASE));
+        on.removeAll(records.off(rootId));
+        return on;
+    }
+}

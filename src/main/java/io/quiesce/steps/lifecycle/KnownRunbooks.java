@@ -1,0 +1,100 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Stack;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.runbooks.rules.model.RunbookStartVariables;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StartRefused;
+import io.quiesce.steps.support.StartSetting;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * The original runbooks of each stack. A copy of a runbook is treated like its original. In a stack without a {@link
+ * StackSupport}, every runbook is an original and takes the usual start variables.
+ */
+@Component
+public final class KnownRunbooks implements Originals {
+
+    private static final Map<String, StartSetting> USUAL = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry("node", StartSetting.ANY_NODE),
+            Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT));
+
+    private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
+    private final List<Stack> stacksWithoutSupport;
+
+    KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
+        stacks.forEach(stack -> settings.putAll(stack.runbooks()));
+        List<Stack> known = stacks.stream().map(StackSupport::stack).toList();
+        this.stacksWithoutSupport = inventory.clusters().stream()
+                .map(Cluster::stack)
+                .filter(stack -> !known.contains(stack))
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Optional<String> of(String runbook) {
+        return stacksWithoutSupport.stream().anyMatch(stack -> stack.isOf(runbook))
+                ? Optional.of(runbook)
+                : Originals.super.of(runbook);
+    }
+
+    @Override
+    public Optional<RunbookStartVariables> startOf(String runbook) {
+        return settingsOf(runbook).map(KnownRunbooks::start);
+    }
+
+    @Override
+    public Map<String, RunbookStartVariables> starts() {
+        return settings.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, runbook -> start(runbook.getValue())));
+    }
+
+    private static RunbookStartVariables start(Map<String, StartSetting> settings) {
+        Set<String> required = new TreeSet<>(StartVariables.ALWAYS);
+        Set<String> optional = new TreeSet<>();
+        settings.forEach((name, setting) -> (setting.defaultValue() == null ? required : optional).add(name));
+        return new RunbookStartVariables(required, optional);
+    }
+
+    /** Returns the start variables from the fields that an editor added to the start form. */
+    Map<String, @Nullable Object> furtherFields(
+            String runbook, Map<String, @Nullable Object> given, Set<String> formFields) {
+        Set<String> known = new TreeSet<>(StartVariables.ALWAYS);
+        settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
+        Map<String, @Nullable Object> further = new TreeMap<>(given);
+        further.keySet().removeIf(name -> !formFields.contains(name) || known.contains(name));
+        return further;
+    }
+
+    /**
+     * Checks the variables of a start.
+     *
+     * @throws StartRefused if one is missing, unknown or wrong
+     */
+    StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
+        Optional<Map<String, StartSetting>> known = settingsOf(runbook);
+        if (known.isEmpty()) {
+            String example = settings.keySet().iterator().next();
+            throw new StartRefused("The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
+                    .formatted(runbook, String.join(", ", settings.keySet()), example));
+        }
+        return StartVariables.of(runbook, known.get(), given);
+    }
+
+    private Optional<Map<String, StartSetting>> settingsOf(String runbook) {
+        return of(runbook).map(original -> settings.getOrDefault(original, USUAL));
+    }
+}

@@ -1,0 +1,74 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.command.FilledLine;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Messenger;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.RunbookMessage;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Lease;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.CommandInputs;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Notify people",
+        text = "The step tells groups of people something, by mail or by webhook. The message also names the "
+                + "cluster, the reason, the person who started the run, and the run. The run goes on at once. If a "
+                + "mail server is away, the message is sent again later. If a group has no address, a note of the run"
+                + " says so. The groups are also told how the run ends.",
+        inputs = {
+            @Described.Input(
+                    name = "groups",
+                    label = "Groups",
+                    group = "Message",
+                    text = "Names of groups, separated by commas, such as operator. The settings under "
+                            + "quiesce.notices.groups say where each group is reached.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    pattern = "[A-Za-z0-9][A-Za-z0-9._-]*( *, *[A-Za-z0-9][A-Za-z0-9._-]*)*",
+                    message = "is not a list of groups such as operator, approver",
+                    defaultValue = "operator"),
+            @Described.Input(
+                    name = "text",
+                    label = "Text",
+                    group = "Message",
+                    text = "The first line is the title. "
+                            + CommandInputs.PLACEHOLDERS
+                            + " A name without a value stays as it is written.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    pattern = "(?![\\s\\S]*[$#]\\{)[\\s\\S]{1,1000}",
+                    message = "must be a text of 1000 characters at the most, without ${ or #{")
+        },
+        raisesStepFailed = false)
+@Component
+final class NotifyPeople implements Step {
+
+    private final ChosenNodes nodes;
+    private final RunValues values;
+    private final Messenger messenger;
+
+    NotifyPeople(ChosenNodes nodes, RunValues values, Messenger messenger) {
+        this.nodes = nodes;
+        this.values = values;
+        this.messenger = messenger;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RunScope scope = nodes.scope(assignment.rootId());
+        Lease lease = scope.lease();
+        List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
+        String text = FilledLine.of(assignment.input("text")).asText(values.of(scope));
+        String id = "message-" + assignment.workId();
+        messenger.take(
+                new RunbookMessage(id, lease.rootId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
+        return Outcome.done();
+    }
+}

@@ -1,0 +1,112 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.command.NodePresence;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.DebtKind;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.Sighting;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.transcript.Debts;
+import io.quiesce.transcript.Transcript;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Record state of nodes",
+        version = 2,
+        text = "The step notes in the run whether each node of the cluster is up, down or not known. If "
+                + "a node was to leave, the step also notes what was taken from it.",
+        sets = {
+            @Described.Sets(name = "nodeStates", text = "the state of each node, by its name"),
+            @Described.Sets(
+                    name = "mayBeOff",
+                    text = "true if a node that the run has asked to go off does not answer any more")
+        },
+        raisesStepFailed = false)
+@Component
+final class ReportNodeStates implements Step {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final Transcript transcript;
+    private final StillThere stillThere;
+    private final List<StackSupport> stacks;
+    private final Debts debts;
+
+    ReportNodeStates(
+            Leases leases,
+            Inventory inventory,
+            Transcript transcript,
+            StillThere stillThere,
+            List<StackSupport> stacks,
+            Debts debts) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.transcript = transcript;
+        this.stillThere = stillThere;
+        this.stacks = stacks;
+        this.debts = debts;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        Map<Target, Sighting> seen = look(assignment);
+        Map<String, String> states = new TreeMap<>();
+        for (Target target : transcript.targets(rootId)) {
+            states.put(target.node(), "not in the inventory any more, so nobody was asked whether it is up");
+        }
+        seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
+        states.forEach((node, state) -> transcript.note(rootId, node + " is " + state));
+        Map<String, NodePresence> presences = new TreeMap<>();
+        seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
+        keepDebts(assignment, presences);
+        stacks.forEach(stack -> stack.notPutBack(rootId).ifPresent(sentence -> transcript.note(rootId, sentence)));
+        Set<String> asked = transcript.powerOffRequests(rootId).keySet();
+        boolean mayBeOff = presences.entrySet().stream()
+                .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
+        return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
+    }
+
+    private void keepDebts(Assignment assignment, Map<String, NodePresence> presences) {
+        debts.keep(assignment.rootId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        debts.keep(assignment.rootId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+        List<String> machinesOff = new ArrayList<>();
+        stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(assignment, presences)));
+        debts.keep(assignment.rootId(), DebtKind.MACHINES_OFF, machinesOff);
+    }
+
+    /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
+    private Map<Target, Sighting> look(Assignment assignment) {
+        List<Target> targets = leases.ofRunIfAny(assignment.rootId())
+                .flatMap(lease -> inventory.cluster(lease.cluster()))
+                .map(RunScope::allTargets)
+                .orElse(List.of());
+        return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
+    }
+
+    /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */
+    private static NodePresence presence(Sighting sighting) {
+        if (sighting.answers()) {
+            return NodePresence.UP;
+        }
+        return sighting.isDown() ? NodePresence.DOWN : NodePresence.UNKNOWN;
+    }
+
+    private static List<String> nodesThatAre(NodePresence presence, Map<String, NodePresence> presences) {
+        return presences.keySet().stream()
+                .filter(node -> presences.get(node) == presence)
+                .toList();
+    }
+}

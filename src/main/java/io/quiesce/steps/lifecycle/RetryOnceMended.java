@@ -1,0 +1,126 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.basics.Json;
+import io.quiesce.command.Target;
+import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Sighting;
+import io.quiesce.transcript.Superseded;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+
+/**
+ * Answers <i>Resolve failure</i> with "retry" once the nodes are in the state that the failed step needed. Leaves a
+ * claimed task alone, because its assignee may be preparing the nodes for another answer.
+ *
+ * <p>Runs while the task is open; no diagram uses it. To be safe without a person, it retries only a few times. A node
+ * counts as off only if its power control says so, since a hung or rebooting host can look off.
+ */
+@Component
+final class RetryOnceMended implements Step {
+
+    private static final Logger log = LoggerFactory.getLogger(RetryOnceMended.class);
+
+    private static final int MOST_RETRIES = 3;
+
+    /** The time limit for automatic retries. Operators do not expect a run to resume by itself hours later. */
+    private static final Duration LONGEST = Duration.ofHours(1);
+
+    private final FailureQuestions questions;
+    private final Leases leases;
+    private final StillThere stillThere;
+    private final Transcript transcript;
+    private final DrainSettings settings;
+    private final Clock clock;
+
+    RetryOnceMended(
+            FailureQuestions questions,
+            Leases leases,
+            StillThere stillThere,
+            Transcript transcript,
+            DrainSettings settings,
+            Clock clock) {
+        this.questions = questions;
+        this.leases = leases;
+        this.stillThere = stillThere;
+        this.transcript = transcript;
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        try {
+            return look(assignment);
+        } catch (RuntimeException e) {
+            if (e instanceof Superseded || DatabaseTrouble.of(e).isPresent()) {
+                throw e;
+            }
+            log.warn("run {}: a person has to answer, since Quiesce could not: {}", assignment.rootId(), e.toString());
+            return Outcome.done();
+        }
+    }
+
+    private Outcome look(Assignment assignment) {
+        String task = assignment.input("task");
+        Failure failure = Json.read("a failure", assignment.input("failure"), Failure.class);
+        Optional<Lease> lease = leases.ofRunIfAny(assignment.rootId());
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        if (lease.isEmpty()
+                || waited.compareTo(LONGEST) > 0
+                || !questions.offersRetry(task)
+                || questions.automaticRetries(assignment.rootId(), failure) >= MOST_RETRIES) {
+            return Outcome.done();
+        }
+        if (assignment.round() == 0 || questions.isClaimed(task)) {
+            return Outcome.again(settings.lookEvery());
+        }
+        return retryIfMended(assignment, task, failure, lease.get().cluster());
+    }
+
+    private Outcome retryIfMended(Assignment assignment, String task, Failure failure, String cluster) {
+        List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
+                .map(node -> new Target(cluster, node))
+                .toList();
+        Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
+        boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
+        if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
+            // a power control may lock the account after repeated failed logins
+            return Outcome.done();
+        }
+        if (!isMended(failure, seen)) {
+            return Outcome.again(settings.lookEvery());
+        }
+        transcript.write(() -> questions.retry(task, retryComment(failure)));
+        return Outcome.done();
+    }
+
+    static boolean isMended(Failure failure, Collection<Sighting> seen) {
+        return seen.stream().allMatch(failure.notDown().isEmpty() ? Sighting::answers : Sighting::isProvedOff);
+    }
+
+    static String retryComment(Failure failure) {
+        List<String> off = failure.notDown();
+        List<String> up = failure.silent();
+        return off.isEmpty()
+                ? "%s %s again.".formatted(Naming.all(up), Naming.verb(up.size(), "answers", "answer"))
+                : "%s %s off now.".formatted(Naming.all(off), Naming.verb(off.size(), "is", "are"));
+    }
+}

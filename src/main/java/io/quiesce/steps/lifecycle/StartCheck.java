@@ -1,0 +1,74 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.runbooks.deploy.DeployedStart;
+import io.quiesce.runbooks.rules.model.StartConditions;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.StartRefused;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Checks the variables of a start against the runbook and the inventory. Changes nothing. */
+@Component
+final class StartCheck {
+
+    private final KnownRunbooks runbooks;
+    private final DeployedStart deployed;
+    private final Inventory inventory;
+
+    StartCheck(KnownRunbooks runbooks, DeployedStart deployed, Inventory inventory) {
+        this.runbooks = runbooks;
+        this.deployed = deployed;
+        this.inventory = inventory;
+    }
+
+    /** @param furtherFields the values of the fields that an editor added to the start form */
+    record CheckedStart(StartVariables variables, Map<String, @Nullable Object> furtherFields) {}
+
+    /** @throws StartRefused if the run may not start with these variables */
+    CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> given) {
+        String runbook = definition.getKey();
+        StartConditions conditions = deployed.of(definition);
+        Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
+        Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
+        builtIn.keySet().removeAll(further.keySet());
+        StartVariables start = runbooks.checkStart(runbook, builtIn);
+        Optional<String> refusal = refusal(runbook, start, conditions);
+        if (refusal.isPresent()) {
+            throw new StartRefused(refusal.get(), definition, start.cluster());
+        }
+        return new CheckedStart(start, further);
+    }
+
+    private Optional<String> refusal(String runbook, StartVariables start, StartConditions conditions) {
+        if (inventory.cluster(start.cluster()).isEmpty()) {
+            String clusters = inventory.clusters().stream().map(Cluster::name).collect(Collectors.joining(", "));
+            return Optional.of("There is no cluster '%s'; the inventory has %s.".formatted(start.cluster(), clusters));
+        }
+        Cluster cluster = inventory.require(start.cluster());
+        if (!cluster.stack().isOf(runbook)) {
+            return Optional.of("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
+                    .formatted(cluster.name(), cluster.stack().word(), runbook));
+        }
+        LeaveOut leaveOut = LeaveOut.of(start.settings().getOrDefault(LeaveOut.SETTING, ""));
+        return conditions
+                .refusal(cluster)
+                .or(() -> unknownNode(cluster, start.node()))
+                .or(() -> leaveOut.refusal(cluster, start.node()));
+    }
+
+    private static Optional<String> unknownNode(Cluster cluster, Optional<String> node) {
+        if (node.isEmpty() || cluster.node(node.get()).isPresent()) {
+            return Optional.empty();
+        }
+        String nodes = String.join(", ", cluster.nodeNames());
+        return Optional.of(
+                "The cluster '%s' has no node '%s'; it has %s.".formatted(cluster.name(), node.get(), nodes));
+    }
+}

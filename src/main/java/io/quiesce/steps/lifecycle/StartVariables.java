@@ -1,0 +1,75 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.steps.support.StartRefused;
+import io.quiesce.steps.support.StartSetting;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The validated start variables of a run, without surrounding whitespace.
+ *
+ * @param cluster the cluster's name
+ * @param reason the reason for the run
+ * @param settings the other variables of the runbook, with their defaults filled in
+ */
+record StartVariables(String cluster, String reason, Map<String, String> settings) {
+
+    static final int LONGEST_REASON = 2000;
+    static final Set<String> ALWAYS = Set.of("cluster", "reason");
+
+    /**
+     * Checks the variables of a start.
+     *
+     * @param known the runbook's variables other than cluster and reason
+     * @throws StartRefused if a variable is missing, unknown or invalid
+     */
+    static StartVariables of(String runbook, Map<String, StartSetting> known, Map<String, @Nullable Object> given) {
+        TreeSet<String> unknown = new TreeSet<>(given.keySet());
+        unknown.removeAll(known.keySet());
+        unknown.removeAll(ALWAYS);
+        if (!unknown.isEmpty()) {
+            throw new StartRefused("The runbook '%s' does not know the variable '%s'; it takes cluster, reason, %s."
+                    .formatted(runbook, unknown.first(), String.join(", ", new TreeSet<>(known.keySet()))));
+        }
+        String cluster = required("cluster", given);
+        String reason = required("reason", given);
+        if (reason.length() > LONGEST_REASON) {
+            throw new StartRefused("The variable 'reason' has %d characters, expected %d at the most."
+                    .formatted(reason.length(), LONGEST_REASON));
+        }
+        Map<String, String> settings = new TreeMap<>();
+        known.forEach((name, setting) -> settings.put(name, checkedValue(name, setting, given)));
+        // drop the optional variables that stayed empty
+        settings.values().removeIf(String::isEmpty);
+        return new StartVariables(cluster, reason, Map.copyOf(settings));
+    }
+
+    Optional<String> node() {
+        return Optional.ofNullable(settings.get(NodeSelector.NODE));
+    }
+
+    private static String checkedValue(String name, StartSetting setting, Map<String, @Nullable Object> given) {
+        String fallback = setting.defaultValue();
+        if (fallback != null && text(given.get(name)).isEmpty()) {
+            return setting.check().apply(fallback);
+        }
+        return setting.check().apply(required(name, given));
+    }
+
+    private static String required(String name, Map<String, @Nullable Object> given) {
+        String value = text(given.get(name));
+        if (value.isEmpty()) {
+            throw new StartRefused("The variable '%s' is missing; the run needs it.".formatted(name));
+        }
+        return value;
+    }
+
+    private static String text(@Nullable Object value) {
+        return value == null ? "" : value.toString().strip();
+    }
+}

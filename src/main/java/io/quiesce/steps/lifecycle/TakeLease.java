@@ -1,0 +1,162 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.LeaseHeld;
+import io.quiesce.lease.Leases;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.StartRefused;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Instant;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.camunda.bpm.engine.impl.identity.Authentication;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** A runbook that another runbook calls takes no lease. It works under the lease of the calling run. */
+@Described(
+        name = "Take lease",
+        version = 3,
+        text = "The step checks what the run was started with. Then it takes the right to do maintenance "
+                + "on the cluster. Both happen in the transaction of the start. The step refuses the start "
+                + "with a sentence if something is wrong or another run holds the cluster. It has to be the "
+                + "first task of a runbook. It is the only step that is not asynchronous. The runbook says "
+                + "which inputs there are.",
+        inputs = {
+            @Described.Input(
+                    name = "cluster",
+                    label = "Cluster",
+                    text = "Which cluster of the inventory.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true),
+            @Described.Input(
+                    name = "reason",
+                    label = "Reason",
+                    text = "Why, in up to 2000 characters.",
+                    kind = InputKind.TEXT,
+                    required = true,
+                    variable = true),
+            @Described.Input(
+                    name = "drainLimit",
+                    label = "Drain limit",
+                    text = "How long a drain may take before a person is asked; 7 days at the most.",
+                    kind = InputKind.DURATION,
+                    variable = true,
+                    defaultValue = "PT30M"),
+            @Described.Input(
+                    name = "node",
+                    label = "Node",
+                    text = "The node that the run is about, where it is about one.",
+                    kind = InputKind.TEXT,
+                    variable = true),
+            @Described.Input(
+                    name = LeaveOut.SETTING,
+                    label = "Leave out",
+                    text = "Nodes, vPools and applications that the run leaves out, as names separated by commas.",
+                    kind = InputKind.TEXT,
+                    variable = true),
+            @Described.Input(
+                    name = "powerOffBackend",
+                    label = "Power off backend",
+                    text = "Whether a shutdown powers the backend nodes off too.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    defaultValue = "false",
+                    choices = {"true", "false"}),
+            @Described.Input(
+                    name = "serviceGroups",
+                    label = "Service groups",
+                    text = "What becomes of service groups when a node leaves.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    defaultValue = "switch",
+                    choices = {"switch", "offline"}),
+            @Described.Input(
+                    name = "vms",
+                    label = "Virtual machines",
+                    text = "What becomes of virtual machines when a server is stopped.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    defaultValue = "stop",
+                    choices = {"stop", "refuse"})
+        },
+        sets = {
+            @Described.Sets(name = "drainLimit", text = "the limit as given, or its default"),
+            @Described.Sets(name = "node", text = "the node as given"),
+            @Described.Sets(name = LeaveOut.SETTING, text = "the names as given"),
+            @Described.Sets(name = "powerOffBackend", text = "as given, or its default"),
+            @Described.Sets(name = "serviceGroups", text = "as given, or its default"),
+            @Described.Sets(name = "vms", text = "as given, or its default")
+        },
+        raisesStepFailed = false)
+@Component
+final class TakeLease implements JavaDelegate {
+
+    private final StartCheck check;
+    private final Leases leases;
+    private final RunValues values;
+    private final Transcript transcript;
+    private final ObjectProvider<IdentityService> identity;
+    private final Clock clock;
+
+    TakeLease(
+            StartCheck check,
+            Leases leases,
+            RunValues values,
+            Transcript transcript,
+            ObjectProvider<IdentityService> identity,
+            Clock clock) {
+        this.check = check;
+        this.leases = leases;
+        this.values = values;
+        this.transcript = transcript;
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        if (!rootId.equals(execution.getProcessInstanceId())) {
+            // throws if the calling run holds no lease
+            leases.ofRun(rootId);
+            return;
+        }
+        ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
+        StartCheck.CheckedStart start = check.check(definition, execution.getVariables());
+        take(execution, definition, start.variables());
+        values.keepStart(rootId, start.furtherFields());
+    }
+
+    private void take(DelegateExecution execution, ProcessDefinition runbook, StartVariables start) {
+        String rootId = execution.getProcessInstanceId();
+        String cluster = start.cluster();
+        try {
+            leases.take(new Lease(
+                    cluster, rootId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock)));
+        } catch (LeaseHeld held) {
+            throw new StartRefused(String.valueOf(held.getMessage()), runbook, cluster);
+        }
+        transcript.indexStart(rootId, start.node(), start.reason());
+        execution.setProcessBusinessKey(
+                start.node().map(node -> cluster + "/" + node).orElse(cluster));
+        start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));
+    }
+
+    private static Object typed(String value) {
+        return value.equals("true") || value.equals("false") ? Boolean.valueOf(value) : value;
+    }
+
+    private String person() {
+        Authentication authentication = identity.getObject().getCurrentAuthentication();
+        return authentication == null || authentication.getUserId() == null ? "" : authentication.getUserId();
+    }
+}

@@ -1,0 +1,123 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.PlannedActs;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.PlannedAct;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Reads the plan of a run, whatever its type. The survey step that made the plan supplies that type. */
+@Component
+public final class AnyPlan implements PlannedActs {
+
+    private final Plans plans;
+    private final ApprovedPlan approved;
+    private final DrawnActs drawn;
+    private final Map<String, PlanSurvey> surveys;
+
+    public AnyPlan(Plans plans, ApprovedPlan approved, DrawnActs drawn, Map<String, PlanSurvey> surveys) {
+        this.plans = plans;
+        this.approved = approved;
+        this.drawn = drawn;
+        this.surveys = Map.copyOf(surveys);
+    }
+
+    @Override
+    public List<PlannedAct> actsOf(StoredPlan plan) {
+        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
+        return survey == null
+                ? List.of()
+                : PlanBody.wholePlan(plan.body(), survey.plan()).acts();
+    }
+
+    /**
+     * Returns the approved plan of a run.
+     *
+     * @throws StepRefused if nobody has approved it, or if it is not the one that was approved
+     */
+    public Surveyed of(String rootId) {
+        return plans.of(rootId)
+                .map(StoredPlan::survey)
+                .map(surveys::get)
+                .<Surveyed>map(survey -> approved.of(rootId, survey.plan()))
+                .orElseThrow(() -> ApprovedPlan.refusal("This run has no plan that a person could have approved."));
+    }
+
+    /**
+     * Checks that the approved plan lists the change that a step is about to make. Only values that were unknown at
+     * approval may differ. Without a plan there is nothing to compare: {@code ApprovalGuard} decides whether the run
+     * needs one.
+     *
+     * @param bean the bean name of the step
+     * @throws StepRefused if the plan lacks the change or is not approved
+     */
+    public void require(Assignment assignment, String bean) {
+        plans.of(assignment.rootId()).ifPresent(plan -> requireListed(plan, assignment, bean));
+    }
+
+    /**
+     * Like {@link #require}, for a read-only command. It passes until the approval, and if the plan is of an earlier
+     * release, which listed changes only.
+     */
+    public void requireRead(Assignment assignment, String bean) {
+        plans.of(assignment.rootId())
+                .filter(plan -> plan.approvedBy() != null && PlanBody.listsEveryCommand(plan.body()))
+                .ifPresent(plan -> requireListed(plan, assignment, bean));
+    }
+
+    private void requireListed(StoredPlan plan, Assignment assignment, String bean) {
+        Optional<List<DrawnRow>> agreed = PlanBody.drawnRows(plan.body());
+        if (agreed.isEmpty()) {
+            return; // the first release stored no rows
+        }
+        of(assignment.rootId()); // throws unless the plan is approved
+        boolean isWhole = PlanBody.listsEveryCommand(plan.body());
+        List<List<DrawnRow>> missing = intendedRows(assignment, bean).stream()
+                .map(rows -> isWhole ? rows : ReleasedRows.of(rows))
+                .filter(rows -> !rows.isEmpty())
+                .map(rows -> rows.stream()
+                        .filter(row -> agreed.get().stream().noneMatch(listed -> listed.covers(row)))
+                        .toList())
+                .toList();
+        if (missing.stream().noneMatch(List::isEmpty)) {
+            String detail = missing.stream()
+                    .flatMap(List::stream)
+                    .findFirst()
+                    .map(row -> ": %s, on %s".formatted(row.what(), row.where()))
+                    .orElse("");
+            throw ApprovedPlan.refusal(
+                    "The approved plan does not have what this step is about to do%s. Nothing was sent."
+                            .formatted(detail));
+        }
+    }
+
+    /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
+    private Collection<List<DrawnRow>> intendedRows(Assignment assignment, String bean) {
+        Set<String> elements = new TreeSet<>();
+        List<DrawnRow> all = drawn.rowsOf(assignment.rootId(), act -> {
+            if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
+                return act;
+            }
+            elements.add(act.qualifiedId());
+            Map<String, String> inputs = new HashMap<>(assignment.inputs());
+            // a task of the same id in another phase must go on naming its own answer
+            inputs.put("keepAs", act.input("keepAs"));
+            return act.with(inputs);
+        });
+        return all.stream()
+                .filter(row -> elements.contains(row.element()))
+                .collect(Collectors.groupingBy(row -> row.details().path(), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+}

@@ -1,0 +1,79 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Refuses to approve a plan with a blocking finding. An approval covers the plan exactly as it was shown. */
+@Component
+final class ApprovePlanRule implements DecisionRule {
+
+    private static final String APPROVE = "approve";
+    private static final int NAMED = 5;
+    private static final String NO_PLAN = "There is no plan to approve; reject it and start again.";
+
+    private final Plans plans;
+    private final NodeMachines machines;
+
+    ApprovePlanRule(Plans plans, NodeMachines machines) {
+        this.plans = plans;
+        this.machines = machines;
+    }
+
+    @Override
+    public String task() {
+        return "Task_ApprovePlan";
+    }
+
+    @Override
+    public Optional<String> whyNot(String rootId, String choice) {
+        if (!choice.equals(APPROVE)) {
+            return Optional.empty();
+        }
+        Optional<StoredPlan> plan = plans.of(rootId);
+        if (plan.isEmpty()) {
+            return Optional.of(NO_PLAN);
+        }
+        return blocking(plan.get()).isEmpty()
+                ? Optional.empty()
+                : Optional.of("Something blocks this plan. Reject it, mend that, and start again.");
+    }
+
+    private static List<Finding> blocking(StoredPlan kept) {
+        return PlanBody.findings(kept.body()).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .toList();
+    }
+
+    @Override
+    public Optional<String> needsSecondPerson(String rootId, String choice) {
+        boolean givesUpFlush = choice.equals(APPROVE)
+                && plans.of(rootId).stream()
+                        .flatMap(kept -> PlanBody.findings(kept.body()).stream())
+                        .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
+        return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
+    }
+
+    @Override
+    public void answered(String rootId, String choice, String person) {
+        if (!choice.equals(APPROVE)) {
+            return;
+        }
+        List<Finding> blocking = blocking(plans.of(rootId).orElseThrow(() -> new DecisionRefused(NO_PLAN)));
+        if (!blocking.isEmpty()) {
+            throw new DecisionRefused(
+                    "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
+                            .formatted(Finding.sentences(blocking, NAMED)));
+        }
+        plans.approve(rootId, person);
+        machines.approve(rootId);
+    }
+}

@@ -1,0 +1,99 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.basics.Json;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Canonical;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import java.beans.Introspector;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Loads the plan of a run from the database and verifies that a person approved exactly this plan. Process variables
+ * never decide what a step acts on, because any user who completes a task can write them.
+ */
+@Component
+public final class ApprovedPlan {
+
+    private final Leases leases;
+    private final Plans plans;
+    private final ObjectProvider<RuntimeService> runtime;
+    private final DrawnActs drawn;
+
+    public ApprovedPlan(Leases leases, Plans plans, ObjectProvider<RuntimeService> runtime, DrawnActs drawn) {
+        this.leases = leases;
+        this.plans = plans;
+        this.runtime = runtime;
+        this.drawn = drawn;
+    }
+
+    /**
+     * Returns the approved plan.
+     *
+     * @param type the kind of plan that the run has
+     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
+     */
+    public <T extends Surveyed> T of(String rootId, Class<T> type) {
+        Lease lease = leases.ofRun(rootId);
+        StoredPlan kept = plans.of(rootId)
+                .filter(plan -> plan.approvedBy() != null)
+                .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
+        T surveyed = PlanBody.plan(kept.body(), type);
+        Object hash = runtime.getObject().getVariable(rootId, "planHash");
+        List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
+        String actual = fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body()));
+        if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
+            throw refusal("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
+                    .formatted(kept.approvedBy(), kept.hash().equals(actual) ? hash : actual, kept.hash()));
+        }
+        if (!surveyed.cluster().equals(lease.cluster())) {
+            throw refusal("The plan is for the cluster %s, but the run holds %s."
+                    .formatted(surveyed.cluster(), lease.cluster()));
+        }
+        return surveyed;
+    }
+
+    /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
+    public <T extends Surveyed> Optional<T> latest(String rootId, Class<T> type) {
+        return plans.of(rootId).map(kept -> PlanBody.plan(kept.body(), type));
+    }
+
+    /**
+     * Stores the plan of a run with the diagram's own acts, replacing any earlier plan. The fingerprint covers the acts
+     * and everything the approver reads, such as the findings. An approval therefore applies to both.
+     *
+     * @param survey the step that made the plan, recorded so that the survey can be repeated
+     * @param view the stack's part of the plan, uncut
+     */
+    public ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, PlanView view) {
+        DrawnPlan own = drawn.of(rootId, act -> act);
+        PlanView whole = DrawnPlanView.addTo(view, own);
+        String viewDigest = new Canonical(Json.write(whole)).sha256();
+        String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
+        StoredView stored = StoredView.of(whole, hash);
+        // a step's bean is named after its class
+        String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
+        plans.keep(rootId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);
+        return new ShownPlan(hash, stored.forForm(rootId));
+    }
+
+    /** Plans of earlier releases have no digest of their view. */
+    private static String fingerprint(Surveyed plan, Optional<String> viewDigest) {
+        return viewDigest.isEmpty()
+                ? plan.hash()
+                : new Canonical(plan.hash()).add(viewDigest.get()).sha256();
+    }
+
+    public static StepRefused refusal(String text) {
+        return new StepRefused(Failure.of("Check the plan", text).skippedBy("Nothing can be skipped here."));
+    }
+}

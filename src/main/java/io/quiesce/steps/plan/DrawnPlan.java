@@ -1,0 +1,21 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.plan.Finding;
+import java.util.List;
+
+/**
+ * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
+ *
+ * @param rows one for each command, in the order in which a run reaches them
+ * @param findings findings about these commands, such as why one cannot be carried out
+ */
+public record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
+
+    /** Marks the start of a value that is not known yet. */
+    public static final String GAP = "‹";
+
+    public DrawnPlan {
+        rows = List.copyOf(rows);
+        findings = List.copyOf(findings);
+    }
+}

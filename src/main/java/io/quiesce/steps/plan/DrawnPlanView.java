@@ -1,0 +1,76 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.runbooks.approval.DrawnStep;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.ShownFinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds the steps and findings of the diagram to the view of a stack's plan. Pure. */
+final class DrawnPlanView {
+
+    private DrawnPlanView() {}
+
+    static PlanView addTo(PlanView view, DrawnPlan drawn) {
+        List<ShownFinding> findings = new ArrayList<>(view.findings());
+        // the most severe findings come first
+        drawn.findings()
+                .forEach(finding -> findings.add(
+                        finding.severity() == FindingSeverity.INFORMS ? findings.size() : 0, ShownFinding.of(finding)));
+        return view.with(
+                view.steps().isEmpty() ? numbered(drawn.rows()) : around(view.steps(), drawn.rows()), findings);
+    }
+
+    /** Only a step that is still to come gets a number. */
+    private static List<PlanRow> numbered(List<DrawnRow> rows) {
+        List<PlanRow> steps = new ArrayList<>();
+        int number = 0;
+        for (DrawnRow row : rows) {
+            if (row.willRun()) {
+                number++;
+            }
+            steps.add(row(row, row.willRun() ? number : null, false));
+        }
+        return steps;
+    }
+
+    /** A stack's rows are not tied to tasks of the diagram, so a drawn step names its predecessor instead. */
+    private static List<PlanRow> around(List<PlanRow> ofStack, List<DrawnRow> rows) {
+        List<PlanRow> past = new ArrayList<>();
+        List<PlanRow> toCome = new ArrayList<>(ofStack);
+        rows.forEach(row -> (row.status() == RowStatus.TO_COME ? toCome : past).add(row(row, null, true)));
+        return Stream.concat(past.stream(), toCome.stream()).toList();
+    }
+
+    private static PlanRow row(DrawnRow row, @Nullable Integer order, boolean withPlace) {
+        DrawnStep step = new DrawnStep(
+                row.step(),
+                purpose(row.details().part()),
+                row.what(),
+                row.nodes(),
+                row.pace(),
+                row.when(),
+                row.details().repeat(),
+                row.details().parallel(),
+                withPlace ? row.after() : "",
+                row.details().settings(),
+                row.status().label(),
+                row.forceful(),
+                row.mark().label(),
+                row.review().difference());
+        return new PlanRow(order, row.where(), null, row.description(withPlace), row.kind(), step);
+    }
+
+    private static String purpose(DrawnRow.Part part) {
+        return switch (part) {
+            case COMMAND -> "";
+            case BEFORE -> "before each node";
+            case AFTER -> "after each node, until it exits 0";
+            case RUNNING -> "whether it runs";
+        };
+    }
+}

@@ -1,0 +1,61 @@
+package io.quiesce.steps.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.basics.Json;
+import io.quiesce.plan.Finding;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes and reads the JSON of a stored plan. Pure. */
+public final class PlanBody {
+
+    /** The JSON field of a stored plan that holds the digest of the view shown to the approver. */
+    private static final String SHOWN = "shownSha256";
+
+    /** The JSON field that holds the diagram's own acts. Plans stored by an earlier release lack it. */
+    private static final String DRAWN = "drawn";
+
+    /** The JSON field that says that the rows list every command. Those of earlier releases list changes only. */
+    private static final String EVERY_COMMAND = "listsEveryCommand";
+
+    private static final String SUBJECT = "the plan of a run";
+
+    private PlanBody() {}
+
+    static String write(Surveyed plan, DrawnPlan drawn, String viewDigest) {
+        ObjectNode body = (ObjectNode) Json.treeOf(plan);
+        drawn.findings().forEach(finding -> body.withArray("findings").add(Json.treeOf(finding)));
+        body.set(DRAWN, Json.treeOf(drawn.rows()));
+        return body.put(EVERY_COMMAND, true).put(SHOWN, viewDigest).toString();
+    }
+
+    public static List<Finding> findings(String body) {
+        return List.of(Json.read(SUBJECT, tree(body).path("findings"), Finding[].class));
+    }
+
+    public static Optional<List<DrawnRow>> drawnRows(String body) {
+        JsonNode rows = tree(body).path(DRAWN);
+        return rows.isArray() ? Optional.of(List.of(Json.read(SUBJECT, rows, DrawnRow[].class))) : Optional.empty();
+    }
+
+    static boolean listsEveryCommand(String body) {
+        return tree(body).path(EVERY_COMMAND).asBoolean();
+    }
+
+    static Optional<String> viewDigest(String body) {
+        return Optional.of(tree(body).path(SHOWN).asText()).filter(digest -> !digest.isEmpty());
+    }
+
+    static <T> T plan(String body, Class<T> type) {
+        return Json.read(SUBJECT, tree(body).remove(List.of(SHOWN, EVERY_COMMAND, DRAWN)), type);
+    }
+
+    static WholePlan wholePlan(String body, Class<? extends Surveyed> type) {
+        return new WholePlan(plan(body, type), drawnRows(body).orElse(List.of()));
+    }
+
+    private static ObjectNode tree(String body) {
+        return Json.read(SUBJECT, body, ObjectNode.class);
+    }
+}

@@ -1,0 +1,52 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.runbooks.approval.PlanChange;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Decides whether the approval of a plan also covers a later plan. Pure.
+ *
+ * <p>It does if the acts are the same and no new finding blocks or needs consent. Findings that only inform, or that
+ * have improved, need no new approval.
+ */
+final class PlanChanges {
+
+    private PlanChanges() {}
+
+    /** Returns the changes that need a new approval, findings first; empty if the approval still holds. */
+    static List<PlanChange> between(Surveyed agreed, Surveyed now) {
+        List<PlanChange> changes = new ArrayList<>();
+        now.findings().stream()
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
+                .forEach(finding -> changes.add(new PlanChange("new finding", finding.subject(), finding.text())));
+        if (!agreed.hash().equals(now.hash())) {
+            changes.addAll(acts(agreed, now));
+        }
+        return changes;
+    }
+
+    private static List<PlanChange> acts(Surveyed agreed, Surveyed now) {
+        List<PlanChange> changes = new ArrayList<>();
+        without(now.acts(), agreed.acts())
+                .forEach(act -> changes.add(new PlanChange("will be done too", act.where(), act.what())));
+        without(agreed.acts(), now.acts())
+                .forEach(act -> changes.add(new PlanChange("will not be done any more", act.where(), act.what())));
+        if (changes.isEmpty()) {
+            String what = "The same is done, with other details, such as the id of a machine.";
+            changes.add(new PlanChange("differs", now.cluster(), what));
+        }
+        return changes;
+    }
+
+    private static Set<PlannedAct> without(List<PlannedAct> acts, List<PlannedAct> others) {
+        Set<PlannedAct> left = new LinkedHashSet<>(acts);
+        left.removeAll(new LinkedHashSet<>(others));
+        return left;
+    }
+}

@@ -1,0 +1,131 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.AgreedPlan;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The approval carries over to the new plan only if {@link PlanChanges} finds no change that needs another. */
+@Described(
+        name = "Renew old plan",
+        text = "The step stands behind the approval of a plan. A plan that is younger than quiesce.plan.fresh-for "
+                + "passes at once. For an older one the step surveys the cluster again. If something has changed that "
+                + "a person has to agree to, the step raises StepFailed and changes planView. The way then leads "
+                + "back to Approve plan.")
+@Component
+final class RenewOldPlan implements Step {
+
+    private final Plans plans;
+    private final NodeMachines machines;
+    private final Map<String, PlanSurvey> surveys;
+    private final PlanSettings settings;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    RenewOldPlan(
+            Plans plans,
+            NodeMachines machines,
+            Map<String, PlanSurvey> surveys,
+            PlanSettings settings,
+            Transcript transcript,
+            Clock clock) {
+        this.plans = plans;
+        this.machines = machines;
+        this.surveys = Map.copyOf(surveys);
+        this.settings = settings;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        StoredPlan plan = storedPlan(rootId);
+        // the plan is unapproved if the engine was killed between the second survey and the end of this step
+        if (plan.approvedBy() != null && isFresh(plan)) {
+            return Outcome.done();
+        }
+        Optional<AgreedPlan> agreed = plan.lastAgreed();
+        if (agreed.isEmpty()) {
+            return Outcome.failed(failure("Nobody has approved a plan of this run."));
+        }
+        PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
+        if (survey == null) {
+            transcript.note(rootId, "The plan is old. It was made by an earlier release, and is not surveyed again.");
+            return Outcome.done();
+        }
+        return survey.run(assignment) instanceof Outcome.Done surveyed
+                ? renew(rootId, agreed.get(), survey, surveyed)
+                : Outcome.again(Duration.ZERO);
+    }
+
+    private StoredPlan storedPlan(String rootId) {
+        return plans.of(rootId).orElseThrow(() -> new IllegalStateException("the run " + rootId + " has no plan"));
+    }
+
+    private boolean isFresh(StoredPlan plan) {
+        return Duration.between(plan.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
+    }
+
+    private Outcome renew(String rootId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+        WholePlan now = PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan());
+        WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
+        // an earlier release listed less of the same diagram, which is no change of the plan
+        boolean isOnlyLonger =
+                !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
+        List<PlanChange> changes =
+                PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now);
+        String verdict = verdict(agreed, changes.size());
+        if (changes.isEmpty()) {
+            plans.approve(rootId, agreed.by());
+            machines.approve(rootId);
+        }
+        transcript.note(rootId, verdict);
+        return changes.isEmpty()
+                ? surveyed
+                : Outcome.failed(failure(verdict), withChanges(rootId, now.cluster(), surveyed, agreed, changes));
+    }
+
+    private String verdict(AgreedPlan agreed, int changes) {
+        String result = changes == 0
+                ? "The plan still holds."
+                : "%s %s, so a person decides again."
+                        .formatted(Naming.counted(changes, "thing"), Naming.verb(changes, "differs", "differ"));
+        return "The plan that %s approved was older than %s, so the cluster was surveyed again. %s"
+                .formatted(agreed.by(), Durations.text(settings.freshFor()), result);
+    }
+
+    private Failure failure(String text) {
+        return Failure.of(name(), text).skippedBy("Nothing can be skipped here.");
+    }
+
+    /** Stores the changes with the new plan, from where the next approval shows them. */
+    private Outcome.Done withChanges(
+            String rootId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+        StoredPlan plan = storedPlan(rootId);
+        StoredView view = StoredView.in(plan.body()).orElseThrow().withChanges(agreed.by(), changes);
+        plans.keep(rootId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
+        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        shown.put("planView", view.forForm(rootId));
+        return new Outcome.Done(surveyed.variables(), shown);
+    }
+}

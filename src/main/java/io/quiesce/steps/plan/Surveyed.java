@@ -1,0 +1,34 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.StackPlan;
+import java.util.List;
+
+/** The result of a survey, stored as the plan of a run. Each implementing record is a stored format. */
+public interface Surveyed extends StackPlan {
+
+    /** Returns the findings that a person should read before approving. */
+    List<Finding> findings();
+
+    /** A survey that wraps the plan of its stack. */
+    interface WithPlan extends Surveyed {
+
+        StackPlan plan();
+
+        @Override
+        default String cluster() {
+            return plan().cluster();
+        }
+
+        @Override
+        default String hash() {
+            return plan().hash();
+        }
+
+        @Override
+        default List<PlannedAct> acts() {
+            return plan().acts();
+        }
+    }
+}

@@ -1,0 +1,138 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.hosts.Reboots;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.Sighting;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.springframework.stereotype.Component;
+
+/**
+ * Waits for nodes to go off or to come up, in every stack. Each call probes once; steps repeat it with {@link
+ * Outcome#again}, which holds no thread. {@link Sighting} decides what counts as down.
+ */
+@Component
+public final class PowerWait {
+
+    private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
+
+    private final StillThere stillThere;
+    private final OwnControllers controllers;
+    private final Reboots reboots;
+    private final DrainSettings settings;
+    private final Transcript transcript;
+    private final Clock clock;
+
+    public PowerWait(
+            StillThere stillThere,
+            OwnControllers controllers,
+            Reboots reboots,
+            DrainSettings settings,
+            Transcript transcript,
+            Clock clock) {
+        this.stillThere = stillThere;
+        this.controllers = controllers;
+        this.reboots = reboots;
+        this.settings = settings;
+        this.transcript = transcript;
+        this.clock = clock;
+    }
+
+    /**
+     * Probes nodes that the run has told to shut down.
+     *
+     * @param step the step name to use in a failure
+     * @param wentOff called for each node that is down
+     * @return another round or a failure; empty once all nodes are down
+     */
+    public Optional<Outcome> untilOff(
+            Assignment assignment, String step, List<Target> targets, Consumer<Target> wentOff) {
+        Map<Target, Sighting> up = new TreeMap<>();
+        probe(assignment, targets).forEach((target, sighting) -> {
+            if (sighting.isDown()) {
+                note(assignment, target, sighting);
+                wentOff.accept(target);
+                controllers.wentOff(assignment.rootId(), target, assignment.runner());
+            } else {
+                up.put(target, sighting);
+            }
+        });
+        return up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(assignment, step, up));
+    }
+
+    private Outcome notOffYet(Assignment assignment, String step, Map<Target, Sighting> up) {
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        if (up.values().stream().allMatch(Sighting::isLockedOut)) {
+            // a brief loss of the BMC's connection can look like a refused login, so retry a few times
+            return Outcome.disturbed(failure(step, up, waited));
+        }
+        if (waited.compareTo(settings.downWithin()) < 0) {
+            return Outcome.again(pauseUntilOff(waited));
+        }
+        up.forEach((target, sighting) -> note(assignment, target, sighting));
+        return Outcome.failed(failure(step, up, waited));
+    }
+
+    private static Failure failure(String step, Map<Target, Sighting> up, Duration waited) {
+        Map<Target, String> reasons = new TreeMap<>();
+        up.forEach((target, sighting) -> reasons.put(target, sighting.notDown(waited)));
+        Failure failure = Failures.onNodes(step, reasons, SKIPPING);
+        List<String> lockedOut = up.entrySet().stream()
+                .filter(node -> node.getValue().isLockedOut())
+                .map(node -> node.getKey().node())
+                .toList();
+        return lockedOut.isEmpty()
+                ? failure.withNotDown(failure.objects())
+                : failure.adding(
+                        "Quiesce cannot log in to the power control of %s. Correct the login there or in the inventory, then retry."
+                                .formatted(Naming.all(lockedOut)));
+    }
+
+    /** Probes nodes that should come up. Returns those that do not answer yet, each with what is known of it. */
+    public Map<Target, String> notUpYet(Assignment assignment, List<Target> targets) {
+        Map<Target, String> silent = new TreeMap<>();
+        probe(assignment, targets).forEach((target, sighting) -> {
+            if (sighting.answers()) {
+                controllers.cameUp(assignment.rootId(), target, assignment.runner());
+                reboots.cameUp(assignment, target);
+            } else {
+                reboots.awaitBoot(assignment.rootId(), target.node());
+                silent.put(target, sighting.silence());
+            }
+        });
+        return silent;
+    }
+
+    private Map<Target, Sighting> probe(Assignment assignment, List<Target> targets) {
+        return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
+    }
+
+    /** Notes how the answer of the BMC was read. The probe has its own line in the transcript. */
+    private void note(Assignment assignment, Target target, Sighting sighting) {
+        sighting.bothSides().ifPresent(text -> transcript.note(assignment.rootId(), target.node() + ": " + text));
+    }
+
+    public static Duration pauseUntilOff(Duration waited) {
+        return Pauses.after(waited, Duration.ofMillis(200), Duration.ofSeconds(2));
+    }
+
+    public static Duration pauseUntilUp(Duration waited) {
+        return Pauses.after(waited, Duration.ofMillis(500), Duration.ofSeconds(15));
+    }
+}

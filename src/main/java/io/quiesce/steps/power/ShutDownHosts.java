@@ -1,0 +1,101 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.StackSupport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Shut down hosts",
+        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that it is the "
+                + "machine of the approved plan. A node of Open vStorage or VxVM goes off only when nothing of it is "
+                + "at stake any more.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        owes = "waitUntilHostsAreOff")
+@Component
+public final class ShutDownHosts implements Step {
+
+    private static final String SKIPPING = "These nodes stay on; the run goes on with the rest.";
+
+    /** The two steps at which a person can skip a host. */
+    public static final Set<String> PHASE =
+            Set.of(Step.beanOf(ShutDownHosts.class), Step.beanOf(WaitUntilHostsAreOff.class));
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final NodeMachines machines;
+    private final RunValues records;
+    private final List<StackSupport> stacks;
+    private final OwnControllers controllers;
+    private final GoOffRequest request;
+
+    ShutDownHosts(
+            AnyPlan plans,
+            ChosenNodes nodes,
+            NodeMachines machines,
+            RunValues records,
+            List<StackSupport> stacks,
+            OwnControllers controllers,
+            GoOffRequest request) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.machines = machines;
+        this.records = records;
+        this.stacks = stacks;
+        this.controllers = controllers;
+        this.request = request;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        plans.of(assignment.rootId()); // throws unless the plan is approved
+        Set<String> off = records.off(assignment.rootId());
+        List<Target> going = nodes.withoutSkipped(assignment, PHASE).stream()
+                .filter(target -> !off.contains(target.node()))
+                .toList();
+        if (going.isEmpty()) {
+            return Outcome.done();
+        }
+        Optional<Failure> owed = stacks.stream()
+                .flatMap(stack -> stack.owedBeforeOff(assignment, going).stream())
+                .findFirst();
+        if (owed.isPresent()) {
+            // skipping this failure leaves the nodes on; it does not waive the debt
+            return Outcome.disturbed(
+                    owed.get().about(name(), going.stream().map(Target::node).toList()));
+        }
+        plans.require(assignment, SharedSteps.SHUT_DOWN_HOSTS);
+        controllers.beforeChange(assignment.rootId(), going, assignment.runner());
+        return request.send(assignment, name(), machineIds(assignment.rootId(), going), SKIPPING)
+                .map(Outcome::disturbed)
+                .orElseGet(Outcome::done);
+    }
+
+    private Map<Target, String> machineIds(String rootId, List<Target> targets) {
+        Map<String, NodeMachine> approved = machines.of(rootId);
+        Map<Target, String> ids = new TreeMap<>();
+        for (Target target : targets) {
+            NodeMachine machine = approved.get(target.node());
+            ids.put(target, machine == null ? "" : machine.id());
+        }
+        return ids;
+    }
+}

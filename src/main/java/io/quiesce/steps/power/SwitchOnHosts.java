@@ -1,0 +1,73 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Switch on hosts",
+        text = "The step switches on those of the chosen nodes that have no power. It asks their power controls to"
+                + " do so, and leaves alone a node that is on. If no power control can do it, the run asks a person "
+                + "to press the button.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        owes = "waitUntilHostsAnswer")
+@Component
+final class SwitchOnHosts implements Step {
+
+    /** The two steps at which a person can skip a host. */
+    static final Set<String> PHASE = Set.of(Step.beanOf(SwitchOnHosts.class), Step.beanOf(WaitUntilHostsAnswer.class));
+
+    private final AnyPlan plans;
+    private final ChosenNodes nodes;
+    private final SwitchOnRequest request;
+    private final RunValues records;
+    private final Transcript transcript;
+
+    SwitchOnHosts(AnyPlan plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records, Transcript transcript) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.request = request;
+        this.records = records;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        plans.of(assignment.rootId()); // throws unless the plan is approved
+        List<Target> chosen = nodes.withoutSkipped(assignment, PHASE);
+        if (chosen.isEmpty()) {
+            return Outcome.done();
+        }
+        plans.require(assignment, SharedSteps.SWITCH_ON_HOSTS);
+        // a node may come up even if a person skips it
+        chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
+        Map<Target, String> byHand = new TreeMap<>();
+        request.send(assignment, chosen).forEach((target, asked) -> {
+            if (!asked.remark().isEmpty()) {
+                transcript.note(assignment.rootId(), target.node() + ": " + asked.remark());
+            }
+            if (!asked.underWay()) {
+                byHand.put(target, asked.remark() + ". Switch it on, and retry");
+            }
+        });
+        return byHand.isEmpty()
+                ? Outcome.done()
+                : Outcome.failed(
+                        Failures.onNodes(name(), byHand, "These nodes may stay off; the run goes on with the rest."));
+    }
+}

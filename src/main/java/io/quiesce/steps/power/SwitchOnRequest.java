@@ -1,0 +1,99 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.NodePresence;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.power.Power;
+import io.quiesce.power.Switched;
+import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.hosts.Reboots;
+import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.support.Sighting;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Switches on silent, powered-off nodes through their power controls. */
+@Component
+public final class SwitchOnRequest {
+
+    private final Inventory inventory;
+    private final StillThere stillThere;
+    private final OwnControllers controllers;
+    private final FanOut fanOut;
+    private final Reboots reboots;
+
+    SwitchOnRequest(
+            Inventory inventory, StillThere stillThere, OwnControllers controllers, FanOut fanOut, Reboots reboots) {
+        this.inventory = inventory;
+        this.stillThere = stillThere;
+        this.controllers = controllers;
+        this.fanOut = fanOut;
+        this.reboots = reboots;
+    }
+
+    /**
+     * The outcome for one node.
+     *
+     * @param underWay whether it may come up without anybody's help
+     * @param remark what the power control said, as the end of a sentence
+     */
+    public record SwitchOnProgress(boolean underWay, String remark) {}
+
+    /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
+    public Map<Target, SwitchOnProgress> send(Assignment assignment, Collection<Target> targets) {
+        Map<Target, SwitchOnProgress> progress = new TreeMap<>();
+        if (targets.isEmpty()) {
+            return progress;
+        }
+        CommandRunner runner = assignment.runner();
+        Map<Target, Sighting> sightings = stillThere.ask(targets, runner);
+        sightings.forEach((target, sighting) -> {
+            if (!sighting.answers()) {
+                reboots.awaitBoot(assignment.rootId(), target.node());
+            }
+        });
+        List<Target> off = sightings.entrySet().stream()
+                .filter(entry -> entry.getValue().isProvedOff())
+                .map(Map.Entry::getKey)
+                .toList();
+        controllers.beforeChange(assignment.rootId(), off, runner);
+        Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
+        byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
+        List<Target> allowed =
+                targets.stream().filter(target -> !byHand.containsKey(target)).toList();
+        if (!allowed.isEmpty()) {
+            progress.putAll(fanOut.over(allowed, target -> switchOn(target, sightings.get(target), runner)));
+        }
+        return progress;
+    }
+
+    private SwitchOnProgress switchOn(Target target, @Nullable Sighting sighting, CommandRunner runner) {
+        if (sighting != null && sighting.presence() == NodePresence.UP) {
+            return new SwitchOnProgress(true, sighting.bothSides().orElse(""));
+        }
+        Node node = inventory.require(target.cluster()).node(target.node()).orElseThrow();
+        if (!node.canBeSwitchedOn()) {
+            return new SwitchOnProgress(false, "no power control switches it on, a person has to");
+        }
+        Switched switched = new Power(runner).on(target);
+        if (switched instanceof Switched.SwitchRefused refused) {
+            return new SwitchOnProgress(false, "its power control refused to switch it on: " + refused.why());
+        }
+        if (switched instanceof Switched.NotSent notSent) {
+            return new SwitchOnProgress(false, "its power control could not be asked: " + notSent.why());
+        }
+        if (switched instanceof Switched.Unclear unclear) {
+            return new SwitchOnProgress(
+                    true, "whether its power control heard the request is not known: " + unclear.why());
+        }
+        return new SwitchOnProgress(true, "its power control was asked to switch it on");
+    }
+}

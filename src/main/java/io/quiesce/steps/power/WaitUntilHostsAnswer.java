@@ -1,0 +1,67 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.WrittenDuration;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RunValues;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Wait until hosts answer",
+        text = "The step waits until each of the chosen nodes runs commands again. It says nothing of their services.",
+        parts = ChosenNodes.class,
+        inputs =
+                @Described.Input(
+                        name = "within",
+                        label = "Within",
+                        text = "How long that may take, as an ISO-8601 duration. The self-test of a big server "
+                                + "alone takes minutes.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "PT15M"),
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+final class WaitUntilHostsAnswer implements Step {
+
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final Clock clock;
+    private final PowerWait power;
+
+    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, Clock clock, PowerWait power) {
+        this.nodes = nodes;
+        this.records = records;
+        this.clock = clock;
+        this.power = power;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        List<Target> chosen = nodes.withoutSkipped(assignment, SwitchOnHosts.PHASE);
+        Outcome done = Outcome.done(
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
+        Map<Target, String> silent = power.notUpYet(assignment, chosen);
+        chosen.stream()
+                .filter(target -> !silent.containsKey(target))
+                .forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
+        if (silent.isEmpty()) {
+            return done;
+        }
+        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        Duration within = WrittenDuration.parse(assignment.inputs().getOrDefault("within", "PT15M"))
+                .orElse(Duration.ofMinutes(15));
+        return waited.compareTo(within) < 0
+                ? Outcome.again(PowerWait.pauseUntilUp(waited))
+                : Outcome.failed(Failures.onNodes(name(), silent, "The run goes on without these nodes."));
+    }
+}

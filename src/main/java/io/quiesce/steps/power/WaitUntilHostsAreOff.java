@@ -1,0 +1,48 @@
+package io.quiesce.steps.power;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunValues;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Wait until hosts are off",
+        text = "The step waits until none of the chosen nodes answers any more. If the power control of a node can"
+                + " be read, its power must be off too. The step waits as long as the setting "
+                + "quiesce.drain.down-within says.",
+        parts = ChosenNodes.class,
+        needs = "shutDownHosts",
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+final class WaitUntilHostsAreOff implements Step {
+
+    private final ChosenNodes nodes;
+    private final RunValues records;
+    private final PowerWait power;
+
+    WaitUntilHostsAreOff(ChosenNodes nodes, RunValues records, PowerWait power) {
+        this.nodes = nodes;
+        this.records = records;
+        this.power = power;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        List<Target> left = nodes.withoutSkipped(assignment, ShutDownHosts.PHASE);
+        Outcome done = Outcome.done(
+                Map.of("hostsLeftOut", left.size() < nodes.of(assignment).size()));
+        Set<String> off = records.off(assignment.rootId());
+        List<Target> waitedFor =
+                left.stream().filter(target -> !off.contains(target.node())).toList();
+        return power.untilOff(
+                        assignment, name(), waitedFor, target -> records.wentOff(assignment.rootId(), target.node()))
+                .orElse(done);
+    }
+}

@@ -1,0 +1,74 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.transcript.Decisions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Resolves a step's {@code nodes} input to nodes of the cluster whose lease the run holds. */
+@Described.Part(
+        inputs =
+                @Described.Input(
+                        name = "nodes",
+                        label = "Nodes",
+                        group = "Where",
+                        text = "Which nodes are meant. all: every node of the cluster. node: the one that a person"
+                                + " chose at the start. You can also write roles of the inventory and names, "
+                                + "separated by commas. Empty: the nodes that the call of this phase names.",
+                        kind = InputKind.NODES,
+                        ofCall = true))
+@Component
+public final class ChosenNodes {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final Decisions decisions;
+
+    public ChosenNodes(Leases leases, Inventory inventory, Decisions decisions) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.decisions = decisions;
+    }
+
+    /**
+     * Returns the selected nodes, minus those left out at the start of the run. The result may be empty.
+     *
+     * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
+     */
+    public List<Target> of(Assignment assignment) {
+        return of(assignment, scope(assignment.rootId()));
+    }
+
+    public List<Target> of(Assignment assignment, RunScope scope) {
+        String selector = assignment.inputs().getOrDefault("nodes", "");
+        Optional<String> refusal = scope.refusal(selector);
+        if (refusal.isPresent()) {
+            throw new StepRefused(Failure.of("Select nodes", "No node was selected. " + refusal.get())
+                    .skippedBy("Nothing is done."));
+        }
+        return scope.targets(scope.remainingNodes(selector));
+    }
+
+    /** Like {@link #of}, but also omits the nodes that a person skipped at the given step beans. */
+    public List<Target> withoutSkipped(Assignment assignment, Set<String> steps) {
+        Set<String> without = decisions.skipped(assignment.rootId(), steps);
+        return of(assignment).stream()
+                .filter(target -> !without.contains(target.node()))
+                .toList();
+    }
+
+    public RunScope scope(String rootId) {
+        Lease lease = leases.ofRun(rootId);
+        return new RunScope(lease, inventory.require(lease.cluster()));
+    }
+}

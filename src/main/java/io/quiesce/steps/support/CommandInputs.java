@@ -1,0 +1,106 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.command.FilledLine;
+import io.quiesce.execution.api.InputCheck;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The rules and texts that the inputs of all command steps share. Also validates these inputs together. */
+public final class CommandInputs implements InputCheck {
+
+    /** Uses only the regex syntax that Java and the Modeler share. */
+    public static final String COMMAND = "(?![^\\n\\r]*[$#]\\{)[^\\n\\r]{1,3900}";
+
+    public static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{"
+            + " (write $NAME for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
+    public static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
+    public static final String PLACEHOLDERS =
+            "{{name}} stands for a value: a field of the start form, a fact of the inventory,"
+                    + " or an answer that an earlier step has kept.";
+    public static final String VALUES = PLACEHOLDERS + " Only a fact may be run as code, as by sh -c, ssh or eval.";
+
+    /** The values that never come from the inventory. */
+    private static final Set<String> OF_PEOPLE = Set.of("reason", "person");
+
+    private static final Duration LONGEST_READ = Duration.ofMinutes(10);
+    private static final Duration LONGEST_ACT = Duration.ofDays(7);
+
+    @Override
+    public Optional<String> refusal(Map<String, String> fixed) {
+        return fault(fixed, fixed.getOrDefault("acts", "no").equals("yes"));
+    }
+
+    /** For a step that always acts, and so has no input {@code acts}. */
+    public static final class OfAct implements InputCheck {
+        @Override
+        public Optional<String> refusal(Map<String, String> fixed) {
+            return fault(fixed, true);
+        }
+    }
+
+    private static Optional<String> fault(Map<String, String> fixed, boolean acts) {
+        Function<String, Optional<String>> ofLine =
+                line -> FilledLine.of(line).fault().or(() -> FilledLine.of(line).codeFault(OF_PEOPLE::contains));
+        return faultIn(fixed.get("within"), within -> withinFault(within, acts))
+                .or(() -> faultIn(fixed.get("exitCodes"), CommandInputs::exitCodeFault))
+                .or(() -> faultIn(fixed.get("command"), ofLine))
+                .or(() -> faultIn(fixed.get("before"), ofLine))
+                .or(() -> faultIn(fixed.get("after"), ofLine));
+    }
+
+    private static Optional<String> faultIn(@Nullable String input, Function<String, Optional<String>> rule) {
+        return input == null ? Optional.empty() : rule.apply(input);
+    }
+
+    /** Returns why a time limit is invalid, as a sentence without its full stop. */
+    public static Optional<String> withinFault(String text, boolean acts) {
+        Duration within;
+        try {
+            within = Duration.parse(text);
+        } catch (DateTimeParseException e) {
+            return Optional.of("'within' is '%s', expected a duration such as PT1M".formatted(text));
+        }
+        Duration longest = acts ? LONGEST_ACT : LONGEST_READ;
+        if (within.isNegative() || within.isZero() || within.compareTo(longest) > 0) {
+            return Optional.of("'within' is %s, expected more than nothing and %s at the most%s"
+                    .formatted(within, longest, acts ? "" : ", which is the most for a read"));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns why a list of exit codes is invalid, as a sentence without its full stop. */
+    public static Optional<String> exitCodeFault(String text) {
+        Stream<Integer> tooHigh = numbers(text).filter(code -> code > 255);
+        return tooHigh.findFirst().map("'exitCodes' has %d, and no exit code is above 255"::formatted);
+    }
+
+    public static Stream<Integer> numbers(String text) {
+        return Arrays.stream(text.split(",")).map(String::strip).map(Integer::valueOf);
+    }
+
+    /**
+     * Says why a line would run a value from a form or a host as a command.
+     *
+     * @param values the values that are known so far, without those that a host will supply later
+     */
+    public static Optional<String> valueFault(String line, RunScope scope, Map<String, List<String>> values) {
+        return FilledLine.of(line).codeFault(values, scope.cluster().facts()).map(why -> lineFault(line, why));
+    }
+
+    /** Says why the placeholders of a line cannot be filled in. */
+    public static String lineFault(String line, IllegalArgumentException unusable) {
+        return lineFault(line, String.valueOf(unusable.getMessage()));
+    }
+
+    private static String lineFault(String line, String why) {
+        return "The command is '%s', and %s.".formatted(line, why);
+    }
+}

@@ -1,0 +1,38 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.basics.Json;
+import io.quiesce.lease.Leases;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
+import java.util.function.UnaryOperator;
+
+/** One record per run of one kind, kept as JSON. Thread-safe. */
+public final class RecordPerRun<T> {
+
+    private final RunMemos rows;
+    private final MemoKind kind;
+    private final Leases leases;
+    private final T empty;
+    private final Class<T> type;
+
+    public RecordPerRun(RunMemos rows, MemoKind kind, Leases leases, T empty, Class<T> type) {
+        this.rows = rows;
+        this.kind = kind;
+        this.leases = leases;
+        this.empty = empty;
+        this.type = type;
+    }
+
+    public T of(String rootId) {
+        return rows.of(kind, rootId).map(this::read).orElse(empty);
+    }
+
+    public void change(String rootId, UnaryOperator<T> change) {
+        String cluster = leases.ofRun(rootId).cluster();
+        rows.change(kind, rootId, cluster, Json.write(empty), body -> Json.write(change.apply(read(body))));
+    }
+
+    public T read(String body) {
+        return Json.read("a " + type.getSimpleName(), body, type);
+    }
+}

@@ -1,0 +1,141 @@
+package io.quiesce.steps.support;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Json;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.transcript.MemoKind;
+import io.quiesce.transcript.RunMemos;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.camunda.spin.json.SpinJsonNode;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * The placeholder values for a run's commands: start inputs, cluster facts and answers of hosts. None is read from a
+ * process variable, because any user who completes a task can write those.
+ */
+@Component
+public final class RunValues {
+
+    /** How many runs to look back: more than occur between a shutdown and its restart. */
+    private static final int LOOKED_AT = 50;
+
+    private final RunMemos rows;
+    private final RecordPerRun<DrawnRecord> records;
+
+    public RunValues(RunMemos rows, Leases leases) {
+        this.rows = rows;
+        this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
+    }
+
+    /** Returns all values by name. A start input overrides a cluster fact of the same name. */
+    public Map<String, List<String>> of(RunScope scope) {
+        Lease lease = scope.lease();
+        Map<String, List<String>> values = new HashMap<>(scope.cluster().facts());
+        values.putAll(records.of(lease.rootId()).values());
+        lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
+        values.put("cluster", List.of(lease.cluster()));
+        values.put("reason", List.of(lease.reason()));
+        values.put("person", List.of(lease.person()));
+        values.put("run", List.of(lease.rootId()));
+        return values;
+    }
+
+    /** Stores a host's answer, replacing any earlier answer of that name. */
+    public void keep(String rootId, String name, List<String> values) {
+        records.change(rootId, record -> record.with(Map.of(name, values)));
+    }
+
+    /** Returns empty until the piece of work has stored some progress. */
+    public Optional<CommandProgress> progress(Assignment assignment) {
+        return Optional.ofNullable(records.of(assignment.rootId()).visits().get(assignment.workId()));
+    }
+
+    public Optional<FailedTry> failedTry(String rootId, String key) {
+        return Optional.ofNullable(records.of(rootId).failedTries().get(key));
+    }
+
+    /** Stores how a change failed, or forgets it if {@code failed} is empty. */
+    public void keepFailedTry(String rootId, String key, Optional<FailedTry> failed) {
+        if (!failed.equals(failedTry(rootId, key))) {
+            records.change(rootId, record -> record.withFailedTry(key, failed));
+        }
+    }
+
+    public void keep(Assignment assignment, CommandProgress progress) {
+        records.change(assignment.rootId(), record -> record.at(assignment.workId(), progress));
+    }
+
+    /** The nodes that went off as the run had asked them to. */
+    public Set<String> off(String rootId) {
+        return records.of(rootId).off();
+    }
+
+    public void wentOff(String rootId, String node) {
+        records.change(rootId, record -> record.withOff(node));
+    }
+
+    /** Stops treating the node as off, so that a later shutdown asks it again. */
+    public void mayComeUp(String rootId, String node) {
+        if (off(rootId).contains(node)) {
+            records.change(rootId, record -> record.withUp(node));
+        }
+    }
+
+    public void halted(String rootId, HaltedApplication application) {
+        records.change(rootId, record -> record.withHalted(application));
+    }
+
+    /** The applications that runs on a cluster have halted, and that none has started again since. */
+    public StillHalted stillHalted(String cluster) {
+        return StillHalted.of(rows.latest(MemoKind.DRAWN, cluster, LOOKED_AT).stream()
+                .map(row -> records.read(row.body()))
+                .toList());
+    }
+
+    public void started(String rootId, List<HaltedApplication> applications) {
+        if (!applications.isEmpty()) {
+            records.change(rootId, record -> record.withStarted(applications));
+        }
+    }
+
+    /** Stores the editor's extra fields of the start form, except the empty ones. */
+    public void keepStart(String rootId, Map<String, @Nullable Object> fields) {
+        Map<String, List<String>> values = new HashMap<>();
+        fields.forEach((name, value) -> values.put(name, texts(value)));
+        values.values().removeIf(List::isEmpty);
+        if (!values.isEmpty()) {
+            records.change(rootId, record -> record.with(values));
+        }
+    }
+
+    /** A multiple choice arrives as a JSON array or as a Java collection. */
+    private static List<String> texts(@Nullable Object value) {
+        if (value instanceof SpinJsonNode spin) {
+            return texts(Json.readTree("a field of a start form", spin.toString()));
+        }
+        if (value instanceof Collection<?> several) {
+            return several.stream().flatMap(one -> texts(one).stream()).toList();
+        }
+        String text = value == null ? "" : value.toString().strip();
+        return text.isEmpty() ? List.of() : List.of(text);
+    }
+
+    private static List<String> texts(JsonNode value) {
+        List<String> texts = new ArrayList<>();
+        if (value.isArray()) {
+            value.forEach(one -> texts.addAll(texts(one)));
+        } else if (!value.isNull() && !value.asText(value.toString()).isBlank()) {
+            texts.add(value.isValueNode() ? value.asText().strip() : value.toString());
+        }
+        return texts;
+    }
+}

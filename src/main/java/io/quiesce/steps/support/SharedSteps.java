@@ -1,0 +1,42 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.Set;
+
+/** The bean names of the shared steps that a plan lists. The steps of a stack are left to the plan of that stack. */
+public final class SharedSteps {
+
+    public static final String RUN_COMMAND = "runCommand";
+    public static final String ACT_BY_COMMAND = "actByCommand";
+    public static final String SAMPLE_COMMAND = "sampleCommand";
+    public static final String HALT_APPLICATIONS = "haltApplications";
+    public static final String START_APPLICATIONS = "startApplications";
+    public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
+    public static final String SWITCH_ON_HOSTS = "switchOnHosts";
+
+    private static final Set<String> LISTED = Set.of(
+            RUN_COMMAND,
+            ACT_BY_COMMAND,
+            SAMPLE_COMMAND,
+            HALT_APPLICATIONS,
+            START_APPLICATIONS,
+            SHUT_DOWN_HOSTS,
+            SWITCH_ON_HOSTS);
+
+    private SharedSteps() {}
+
+    /** Whether the step with this bean name gets rows in the plan. */
+    public static boolean isListed(String bean) {
+        return LISTED.contains(bean);
+    }
+
+    public static StepKind kindOf(DrawnAct act) {
+        if (act.bean().equals(SAMPLE_COMMAND)) {
+            return StepKind.wait;
+        }
+        // an expression may evaluate to "yes" at run time
+        boolean isRead = act.bean().equals(RUN_COMMAND) && Set.of("", "no").contains(act.input("acts"));
+        return isRead ? StepKind.read : StepKind.change;
+    }
+}

@@ -1,0 +1,98 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.NodePresence;
+import io.quiesce.power.PowerState;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The state of a node according to the network and, if readable, its power control. The node is down only if neither
+ * source disagrees. A power control that does not answer leaves the state unknown. Pure.
+ *
+ * @param probe the result of a trivial command
+ * @param power the state that the power control reported; empty if there is none to read, or if the node answered
+ */
+public record Sighting(CommandResult probe, Optional<PowerState> power) {
+
+    public NodePresence presence() {
+        if (!mayBeOff(probe) || power.isEmpty()) {
+            return NodePresence.of(probe);
+        }
+        if (power.get() instanceof PowerState.Off) {
+            return NodePresence.DOWN;
+        }
+        return power.get() instanceof PowerState.PowerUnknown ? NodePresence.UNKNOWN : NodePresence.UP;
+    }
+
+    /** Whether to ask the power control: the node was silent, or the connection never got as far as the node. */
+    public static boolean mayBeOff(CommandResult probe) {
+        return NodePresence.of(probe) == NodePresence.DOWN
+                || isNotStarted(probe, Reason.NO_WAY)
+                || isNotStarted(probe, Reason.SILENT);
+    }
+
+    private static boolean isNotStarted(CommandResult probe, Reason reason) {
+        return probe instanceof NotStarted notStarted && notStarted.reason() == reason;
+    }
+
+    /** Whether the name lookup or the jump host failed. That says nothing about the node itself. */
+    public boolean isNoWay() {
+        return isNotStarted(probe, Reason.NO_WAY);
+    }
+
+    /** Whether the node itself answered. */
+    public boolean answers() {
+        return NodePresence.of(probe) == NodePresence.UP;
+    }
+
+    public boolean isDown() {
+        return presence() == NodePresence.DOWN;
+    }
+
+    /** Whether the power control confirms that the node is off. */
+    public boolean isProvedOff() {
+        return isDown() && power.isPresent();
+    }
+
+    /** Whether the node seems off and has no readable power control to confirm it. */
+    public boolean isDownByNetworkAlone() {
+        return isDown() && power.isEmpty();
+    }
+
+    /** Whether the node counts as down and nothing at all answers at its address. */
+    public boolean isOutOfReach() {
+        return isDown() && isNotStarted(probe, Reason.UNREACHABLE);
+    }
+
+    /** Whether the power control refused the login. Waiting does not help then. */
+    public boolean isLockedOut() {
+        return power.orElse(null) instanceof PowerState.PowerUnknown unknown && unknown.loginRefused();
+    }
+
+    /** Describes both the network and the power state; empty if the power control was not asked. */
+    public Optional<String> bothSides() {
+        return SightingSentences.bothSides(this);
+    }
+
+    /** The state of the node, as the end of a sentence: "ovs-m1 is …". */
+    public String state() {
+        return SightingSentences.state(this);
+    }
+
+    /**
+     * Explains why the node does not count as down. Call it only if {@link #isDown} is false.
+     *
+     * @param waited how long ago the node was asked to go down
+     */
+    public String notDown(Duration waited) {
+        return SightingSentences.notDown(this, waited);
+    }
+
+    /** Describes a node that does not answer, for the operator. */
+    public String silence() {
+        return SightingSentences.silence(this);
+    }
+}

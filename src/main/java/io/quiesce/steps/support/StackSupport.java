@@ -1,0 +1,73 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.command.NodePresence;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.inventory.Stack;
+import io.quiesce.plan.Debt;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The stack-specific behaviour, one bean per stack. A stack without such a bean uses only the shared steps.
+ *
+ * <p>The shared steps ask every implementation about a run; one that has no record of the run adds nothing. The
+ * inventory and the engine depend on these beans, so an implementation must look up both lazily.
+ */
+public interface StackSupport {
+
+    /** Returns the stack, which defines its name and the inventory entries allowed for its clusters. */
+    Stack stack();
+
+    /** Returns the start variables other than cluster and reason, by runbook id. */
+    Map<String, Map<String, StartSetting>> runbooks();
+
+    /** Returns the nodes that the run has switched off. None of its processes can still run there. */
+    default Set<String> stopped(String rootId) {
+        return Set.of();
+    }
+
+    /**
+     * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
+     * switches nodes off. Returns empty if nothing is owed or the run is on another stack.
+     */
+    default Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
+        return Optional.empty();
+    }
+
+    /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
+    default StackRemains cleanUp(Assignment assignment) {
+        return new StackRemains(List.of(), List.of());
+    }
+
+    /**
+     * Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. Past that
+     * point, the clean-up of a deleted run ends none of its processes.
+     */
+    default Optional<String> noWayBack(String rootId) {
+        return Optional.empty();
+    }
+
+    /** Describes in one sentence what the run took from a node and did not put back. */
+    default Optional<String> notPutBack(String rootId) {
+        return Optional.empty();
+    }
+
+    /** Returns the debts of a finished run from stored records, without asking any host. */
+    default List<Debt> owed(String rootId) {
+        return List.of();
+    }
+
+    /**
+     * Asks the hosts which virtual machines ran before the run and are off now.
+     *
+     * @param nodes the result of a fresh probe of each node; only nodes that are up are asked
+     */
+    default List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
+        return List.of();
+    }
+}

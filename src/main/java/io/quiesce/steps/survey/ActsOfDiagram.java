@@ -1,0 +1,76 @@
+package io.quiesce.steps.survey;
+
+import io.quiesce.execution.SentSteps;
+import io.quiesce.execution.SentSteps.SentPaths;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.plan.DrawnActs;
+import io.quiesce.steps.plan.DrawnPlan;
+import io.quiesce.steps.plan.DrawnRow;
+import io.quiesce.steps.plan.RowStatus;
+import io.quiesce.steps.plan.ShippedDifferences;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Builds the {@link DrawnPlan} of a run from the diagram that the run was started with. */
+@Component
+final class ActsOfDiagram implements DrawnActs {
+
+    private final ChosenNodes nodes;
+    private final DeployedDiagram diagrams;
+    private final RunValues values;
+    private final SentSteps sentSteps;
+
+    ActsOfDiagram(ChosenNodes nodes, DeployedDiagram diagrams, RunValues values, SentSteps sentSteps) {
+        this.nodes = nodes;
+        this.diagrams = diagrams;
+        this.values = values;
+        this.sentSteps = sentSteps;
+    }
+
+    @Override
+    public DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given) {
+        RunScope scope = nodes.scope(rootId);
+        Map<String, List<String>> known = values.of(scope);
+        DrawnRunbook runbook = diagrams.of(rootId).runbook();
+        List<DrawnAct> acts = runbook.outline().acts().stream().map(given).toList();
+        DrawnPlan plan = DrawnPlanner.plan(acts, scope, known);
+        List<DrawnRow> shipped =
+                DrawnPlanner.plan(runbook.shippedActs(), scope, known).rows();
+        List<Finding> findings = new ArrayList<>(plan.findings());
+        runbook.differences().stream().map(ShippedDifferences::finding).forEach(findings::add);
+        for (DrawnAct act : acts) {
+            if (act.bean().equals(SharedSteps.START_APPLICATIONS)) {
+                findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
+            }
+        }
+        List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(rootId));
+        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings);
+    }
+
+    private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAct> acts, SentPaths sent) {
+        Map<List<String>, DrawnAct> byPath = acts.stream().collect(Collectors.toMap(DrawnAct::path, act -> act));
+        return rows.stream()
+                .map(row -> row.with(RowStatus.of(
+                        row, Objects.requireNonNull(byPath.get(row.details().path())), sent)))
+                .toList();
+    }
+
+    @Override
+    public List<DrawnRow> rowsOf(String rootId, UnaryOperator<DrawnAct> given) {
+        RunScope scope = nodes.scope(rootId);
+        List<DrawnAct> acts = diagrams.of(rootId).acts().stream().map(given).toList();
+        return DrawnPlanner.plan(acts, scope, values.of(scope)).rows();
+    }
+}

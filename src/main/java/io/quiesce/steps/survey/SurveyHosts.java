@@ -1,0 +1,83 @@
+package io.quiesce.steps.survey;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunScope;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Survey hosts",
+        text = "The step looks at every node of the cluster and changes nothing. It finds out whether each node "
+                + "answers, is the machine that is meant, has the right time, and has the programs that the commands of "
+                + "the diagram need. Before a shutdown it also looks at the power controls. It makes the plan from the "
+                + "diagram: each command that changes something, with its nodes and with what leads to it.",
+        inputs =
+                @Described.Input(
+                        name = "off",
+                        label = "May nodes be off?",
+                        text = "no: a node that does not answer blocks the plan. yes: the diagram switches nodes on.",
+                        kind = InputKind.CHOICE,
+                        choices = {"no", "yes"},
+                        defaultValue = "no"),
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyHosts implements PlanSurvey {
+
+    private final ChosenNodes nodes;
+    private final DeployedDiagram diagrams;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+
+    SurveyHosts(ChosenNodes nodes, DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts) {
+        this.nodes = nodes;
+        this.diagrams = diagrams;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedDiagram> plan() {
+        return SurveyedDiagram.class;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        RunScope scope = nodes.scope(rootId);
+        Drawn drawn = diagrams.of(rootId);
+        boolean mayBeOff = mayBeOff(assignment);
+        List<Finding> findings = hosts.ofAllNodes(assignment, mayBeOff);
+        SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
+        String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
+        ShownPlan shown = plans.keep(rootId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** Falls back on the stored plan, because {@code RenewOldPlan} repeats the survey without this input. */
+    private boolean mayBeOff(Assignment assignment) {
+        String off = assignment.inputs().get("off");
+        if (off != null) {
+            return off.equals("yes");
+        }
+        return plans.latest(assignment.rootId(), SurveyedDiagram.class)
+                .map(SurveyedDiagram::mayBeOff)
+                .orElse(false);
+    }
+}

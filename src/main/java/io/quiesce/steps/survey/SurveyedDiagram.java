@@ -1,0 +1,29 @@
+package io.quiesce.steps.survey;
+
+import io.quiesce.plan.Canonical;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.steps.plan.Surveyed;
+import java.util.List;
+
+/**
+ * The plan of a run whose acts all come from its diagram. {@code WholePlan} adds those acts.
+ *
+ * @param mayBeOff whether the survey was told that nodes may be off
+ */
+public record SurveyedDiagram(String cluster, boolean mayBeOff, List<Finding> findings) implements Surveyed {
+
+    public SurveyedDiagram {
+        findings = List.copyOf(findings);
+    }
+
+    @Override
+    public String hash() {
+        return new Canonical("quiesce drawn plan 1").add(cluster).sha256();
+    }
+
+    @Override
+    public List<PlannedAct> acts() {
+        return List.of();
+    }
+}

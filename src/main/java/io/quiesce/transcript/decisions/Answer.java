@@ -1,0 +1,27 @@
+package io.quiesce.transcript.decisions;
+
+import java.util.Optional;
+
+/**
+ * An accepted answer, on its way into the record as a {@link Decision}.
+ *
+ * @param shown the data that the task showed, as JSON. It is evidence for auditors; no step reads it
+ * @param forceRequest what the second person reads, as JSON; empty unless the choice is forceful
+ */
+public record Answer(
+        AnsweredTask task,
+        String person,
+        String choice,
+        String comment,
+        String shown,
+        DecisionScope scope,
+        Optional<String> forceRequest) {
+
+    /**
+     * The task that was answered.
+     *
+     * @param id the engine's id of the task
+     * @param element the id of the user task in its diagram
+     */
+    public record AnsweredTask(String runId, String instanceId, String id, String element, Question question) {}
+}

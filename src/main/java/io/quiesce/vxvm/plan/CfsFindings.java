@@ -1,0 +1,108 @@
+package io.quiesce.vxvm.plan;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.CfsNode;
+import io.quiesce.vxvm.cluster.CfsStatus;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.cluster.MembershipState;
+import io.quiesce.vxvm.cluster.Witness;
+import io.quiesce.vxvm.vcs.CvmSentences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Reports where cfscluster, which asks VCS, and CVM on the same node disagree about the members. Skips a node that sees
+ * a reconfiguration: the two views differ briefly then, and the reconfiguration blocks the run anyway.
+ */
+final class CfsFindings {
+
+    private final String cluster;
+    private final String node;
+    private final boolean leaving;
+    private final Map<String, Member> answers;
+
+    /** This map and the next two hold, for each host, the nodes that report that contradiction about the host. */
+    private final Map<String, Set<String>> membersWithoutCvm = new TreeMap<>();
+
+    private final Map<String, Set<String>> outsidersWithCvm = new TreeMap<>();
+    private final Map<String, Set<String>> membersWithoutVcs = new TreeMap<>();
+    private final Set<String> notConfigured = new TreeSet<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    /**
+     * @param node the node that leaves or joins
+     * @param answers the nodes that could be looked at, by name
+     */
+    CfsFindings(String cluster, String node, boolean leaving, Map<String, Member> answers) {
+        this.cluster = cluster;
+        this.node = node;
+        this.leaving = leaving;
+        this.answers = answers;
+    }
+
+    List<Finding> all() {
+        answers.forEach((name, member) -> member.cfs().ifPresent(cfs -> compare(new Witness(name, member), cfs)));
+        membersWithoutCvm.forEach(
+                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmSentences.memberWithoutCvm(witnesses))));
+        outsidersWithCvm.forEach(
+                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmSentences.outsiderWithCvm(witnesses))));
+        membersWithoutVcs.forEach((host, witnesses) -> findings.add(withoutVcsFinding(nodeOf(host), witnesses)));
+        if (!notConfigured.isEmpty()) {
+            findings.add(informs(cluster, CvmSentences.notConfigured(notConfigured)));
+        }
+        return findings;
+    }
+
+    private void compare(Witness witness, CfsStatus cfs) {
+        if (!cfs.configured()) {
+            notConfigured.add(witness.name());
+        }
+        Membership membership = witness.view().membership();
+        if (membership.state() == MembershipState.OUT
+                && cfs.showsCvmOn(witness.view().host())) {
+            findings.add(blocks(witness.name(), CvmSentences.OUT_BUT_CVM_RUNS));
+        }
+        if (!membership.isMember() || witness.unrest().isPresent()) {
+            return;
+        }
+        for (CfsNode entry : cfs.entries()) {
+            String host = entry.host();
+            boolean counts = witness.counts(host);
+            if (counts && cfs.showsNoCvmOn(host)) {
+                add(membersWithoutCvm, host, witness);
+            }
+            if (counts && !entry.manager()) {
+                add(membersWithoutVcs, host, witness);
+            }
+            if (!counts && entry.cvm()) {
+                add(outsidersWithCvm, host, witness);
+            }
+        }
+    }
+
+    private static void add(Map<String, Set<String>> witnessesByHost, String host, Witness witness) {
+        witnessesByHost.computeIfAbsent(host, it -> new TreeSet<>()).add(witness.name());
+    }
+
+    private Finding withoutVcsFinding(String name, Set<String> witnesses) {
+        String text = CvmSentences.noClusterManager(witnesses);
+        return leaving && name.equals(node) ? blocks(name, text) : needsConsent(name, text);
+    }
+
+    private String nodeOf(String host) {
+        return answers.values().stream()
+                .filter(member -> member.host().equals(host))
+                .map(Member::node)
+                .findFirst()
+                .orElse(host);
+    }
+}

@@ -1,0 +1,137 @@
+package io.quiesce.vxvm.plan;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.vcs.GroupMove;
+import io.quiesce.vxvm.vcs.GroupOrder;
+import io.quiesce.vxvm.vcs.ServiceGroup;
+import io.quiesce.vxvm.vcs.Vcs;
+import io.quiesce.vxvm.vcs.VcsSentences;
+import io.quiesce.vxvm.volumes.ClusterMount;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Makes the VCS findings for a leave, from service groups, stuck resources and cluster attributes. */
+final class GroupFindings {
+
+    private static final Set<String> ACTIVE = Set.of("ONLINE", "PARTIAL", "STARTING", "STOPPING");
+
+    private final LeaveSurvey survey;
+    private final LeavePlan plan;
+    private final String host;
+    private final Vcs vcs;
+    private final List<Finding> findings = new ArrayList<>();
+
+    GroupFindings(LeaveSurvey survey, LeavePlan plan, Vcs vcs) {
+        this.survey = survey;
+        this.plan = plan;
+        this.host = plan.host();
+        this.vcs = vcs;
+    }
+
+    List<Finding> all() {
+        checkEngine();
+        checkAttributes();
+        vcs.cvm().ifPresent(this::checkCvmGroup);
+        plan.moves().forEach(move -> vcs.group(move.group()).ifPresent(group -> checkMove(move, group)));
+        return findings;
+    }
+
+    private void checkEngine() {
+        String state = vcs.systems().getOrDefault(host, "unknown");
+        if (!state.equals("RUNNING")) {
+            findings.add(blocks(plan.node(), VcsSentences.engineNotRunning(state)));
+        }
+        vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
+    }
+
+    private void checkAttributes() {
+        if (!vcs.engineShutdown().isEmpty() && !vcs.engineShutdown().equals("Enable")) {
+            findings.add(informs(plan.cluster(), VcsSentences.engineShutdown(vcs.engineShutdown())));
+        }
+        List<String> deporting = vcs.deporting().stream().sorted().toList();
+        if (!deporting.isEmpty()) {
+            findings.add(needsConsent(plan.cluster(), VcsSentences.deportsOnOffline(deporting)));
+        }
+    }
+
+    private void checkCvmGroup(ServiceGroup group) {
+        if (group.frozen()) {
+            findings.add(blocks(group.name(), VcsSentences.CVM_FROZEN));
+        }
+        if (group.isMoving(host)) {
+            findings.add(blocks(group.name(), VcsSentences.CVM_MOVING));
+        } else if (group.flags(host).stream().noneMatch(Set.of("ONLINE", "PARTIAL")::contains)) {
+            findings.add(blocks(group.name(), VcsSentences.cvmNotOnline(flagsText(group))));
+        }
+        checkMountsOfCvmGroup(group);
+        if (!group.programTypes().isEmpty()) {
+            findings.add(needsConsent(group.name(), VcsSentences.cvmHasPrograms(group.programTypes())));
+        }
+    }
+
+    /** Oracle RAC clusters may keep their voting disk, a shared Oracle home and listeners in the CVM group. */
+    private void checkMountsOfCvmGroup(ServiceGroup group) {
+        List<String> mounted = survey.mounts().stream()
+                .map(ClusterMount::point)
+                .filter(group.mountPoints()::contains)
+                .sorted()
+                .toList();
+        if (!mounted.isEmpty()) {
+            findings.add(blocks(group.name(), VcsSentences.cvmHasMounts(mounted)));
+        }
+    }
+
+    private void checkMove(GroupMove move, ServiceGroup group) {
+        if (group.frozen()) {
+            findings.add(blocks(group.name(), VcsSentences.FROZEN));
+        }
+        if (group.isMoving(host)) {
+            findings.add(blocks(group.name(), VcsSentences.moving(flagsText(group))));
+        } else if (group.flags(host).stream().noneMatch(ACTIVE::contains)) {
+            findings.add(blocks(group.name(), VcsSentences.stateUnknown(flagsText(group))));
+        }
+        if (group.mixesProgramsAndMounts()) {
+            findings.add(needsConsent(group.name(), VcsSentences.PROGRAMS_AND_MOUNTS));
+        }
+        if (move.mounts() && (group.mixesProgramsAndMounts() || !group.mounts())) {
+            findings.add(needsConsent(group.name(), VcsSentences.HALTED_AFTER_DRAIN));
+        }
+        checkDestination(move, group);
+    }
+
+    private void checkDestination(GroupMove move, ServiceGroup group) {
+        if (!move.to().isEmpty()) {
+            findings.add(informs(group.name(), VcsSentences.switchedTo(move.to())));
+            return;
+        }
+        List<String> elsewhere = group.systems().stream()
+                .filter(system -> !system.equals(host) && group.isOnline(system))
+                .toList();
+        if (!elsewhere.isEmpty()) {
+            findings.add(informs(group.name(), VcsSentences.keepsRunningOn(elsewhere)));
+        } else if (canMove(group)) {
+            findings.add(informs(group.name(), VcsSentences.OFFLINE_AS_ASKED));
+        } else {
+            findings.add(needsConsent(group.name(), VcsSentences.NOBODY_TAKES_OVER));
+        }
+    }
+
+    private boolean canMove(ServiceGroup group) {
+        List<String> members = Member.joinedAmong(survey.others()).values().stream()
+                .filter(member -> plan.survivors().contains(member.node()))
+                .map(Member::host)
+                .toList();
+        return new GroupOrder(vcs, host).successor(group, members).isPresent();
+    }
+
+    private String flagsText(ServiceGroup group) {
+        return group.flags(host).isEmpty() ? "no state" : String.join("|", new TreeSet<>(group.flags(host)));
+    }
+}

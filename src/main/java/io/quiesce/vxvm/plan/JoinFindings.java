@@ -1,0 +1,96 @@
+package io.quiesce.vxvm.plan;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+
+import io.quiesce.command.Reading;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.cluster.MembershipState;
+import io.quiesce.vxvm.vcs.Vcs;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** Makes the findings that the operator reads before a node rejoins. Has no side effects. */
+public final class JoinFindings {
+
+    private final String node;
+    private final Collection<Member> members;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private JoinFindings(String node, Collection<Member> members) {
+        this.node = node;
+        this.members = members;
+    }
+
+    /**
+     * Returns all findings, the most severe first.
+     *
+     * @param node the joining node
+     * @param looks the probe result of each inventory node, including {@code node}
+     * @param somethingIsToBePutBack whether a recorded leave of the node has not been undone yet
+     */
+    public static List<Finding> of(
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, boolean somethingIsToBePutBack) {
+        Map<String, Member> members = Member.joinedAmong(looks);
+        members.keySet()
+                .removeIf(name -> name.equals(node) || cluster.node(name).isEmpty());
+        JoinFindings rules = new JoinFindings(node, members.values());
+        rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
+        if (members.isEmpty()) {
+            rules.findings.add(blocks(cluster.name(), JoinSentences.NO_MEMBER));
+        }
+        if (looks.get(node) instanceof Reading.Read<Member> own) {
+            rules.checkNode(own.value(), somethingIsToBePutBack);
+        }
+        rules.findings.add(informs(cluster.name(), JoinSentences.DISKS_PAUSE));
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    private void checkNode(Member member, boolean somethingIsToBePutBack) {
+        Membership membership = member.membership();
+        if (membership.isMember()) {
+            // VCS joins a node automatically at boot, but does not undo the other changes of the leave
+            findings.add(
+                    somethingIsToBePutBack
+                            ? informs(node, JoinSentences.JOINED_BY_ITSELF)
+                            : blocks(node, JoinSentences.MEMBER_ALREADY));
+            return;
+        }
+        if (membership.state() == MembershipState.OUT && !membership.reason().isEmpty()) {
+            findings.add(informs(node, JoinSentences.lastReason(membership.reason())));
+        }
+        findings.add(actorFinding(member));
+        members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
+    }
+
+    private Finding actorFinding(Member member) {
+        return switch (Actor.forJoin(member, members)) {
+            case VCS ->
+                informs(node, member.actor() == Actor.VCS ? JoinSentences.BY_VCS : JoinSentences.VCS_STARTS_FIRST);
+            case NONE ->
+                members.stream().anyMatch(other -> other.actor() != Actor.NONE)
+                        ? blocks(node, JoinSentences.MONITOR_ONLY_ON_MEMBERS)
+                        : informs(node, JoinSentences.WITHOUT_MONITOR);
+            case SERVICEGUARD -> blocks(node, JoinSentences.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, JoinSentences.ACTOR_UNCLEAR);
+        };
+    }
+
+    private void checkVcs(Vcs vcs, String host) {
+        vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
+        vcs.cvm().ifPresent(cvm -> {
+            if (cvm.frozen()) {
+                findings.add(blocks(cvm.name(), JoinSentences.CVM_FROZEN));
+            }
+            if (!cvm.mayRunOn(host)) {
+                findings.add(blocks(cvm.name(), JoinSentences.notInSystemList(host)));
+            }
+        });
+    }
+}

@@ -1,0 +1,124 @@
+package io.quiesce.vxvm.plan;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Makes the findings that the operator reads before a node leaves. Has no side effects. */
+public final class LeaveFindings {
+
+    /** The kind of the finding that asks for consent to a master leaving without a successor. */
+    public static final String LEAVES_AS_MASTER = "leaves as master";
+
+    private final LeaveSurvey survey;
+    private final LeavePlan plan;
+    private final String node;
+    private final List<Finding> findings = new ArrayList<>();
+
+    private LeaveFindings(LeaveSurvey survey, LeavePlan plan) {
+        this.survey = survey;
+        this.plan = plan;
+        this.node = plan.node();
+    }
+
+    /** All findings, the gravest first. */
+    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(survey, plan);
+        rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
+        Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
+        survey.leaving().asOptional().ifPresent(rules::checkNode);
+        rules.checkApplications();
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    private void checkNode(Member member) {
+        if (!member.membership().isMember()) {
+            findings.add(
+                    blocks(node, LeaveSentences.notAMember(member.membership().stateText())));
+            return;
+        }
+        checkSurvivors(member);
+        findings.add(actorFinding(member));
+        checkMaster(member);
+        member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
+        findings.addAll(new VolumeFindings(plan).all(member, survey.openness()));
+    }
+
+    /** A cluster is quiet if nothing changed between two looks. */
+    private void checkSecondLook(String name, Member member) {
+        Reading<Membership> later = survey.later().get(name);
+        if (later == null) {
+            findings.add(blocks(name, LeaveSentences.NO_SECOND_LOOK));
+        } else if (later instanceof NotRead<Membership> failed) {
+            findings.add(blocks(name, LeaveSentences.silentAtSecondLook(failed.why())));
+        } else {
+            checkUnchanged(name, member.membership(), later.orElseThrow());
+        }
+    }
+
+    private void checkUnchanged(String name, Membership before, Membership after) {
+        if (!after.sequence().equals(before.sequence())) {
+            findings.add(blocks(name, LeaveSentences.reconfigured(before.sequence(), after.sequence())));
+        } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
+            findings.add(blocks(name, LeaveSentences.RECONFIGURATION_BEGAN));
+        }
+    }
+
+    private void checkSurvivors(Member member) {
+        int others = member.membership().members().size() - 1;
+        if (others <= 0) {
+            findings.add(blocks(node, LeaveSentences.LAST_MEMBER));
+        } else if (others == 1) {
+            findings.add(needsConsent(node, LeaveSentences.ONE_SURVIVOR));
+        }
+    }
+
+    private Finding actorFinding(Member member) {
+        return switch (member.actor()) {
+            case VCS -> informs(node, LeaveSentences.byVcs(plan.cvmGroup()));
+            case NONE -> findingWithoutMonitor();
+            case SERVICEGUARD -> blocks(node, LeaveSentences.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, LeaveSentences.ACTOR_UNCLEAR);
+        };
+    }
+
+    private Finding findingWithoutMonitor() {
+        for (Member other : Member.answeredAmong(survey.others()).values()) {
+            if (other.actor() != Actor.NONE) {
+                return blocks(node, LeaveSentences.monitorOnlyOn(other.node()));
+            }
+        }
+        return informs(node, LeaveSentences.WITHOUT_MONITOR);
+    }
+
+    private void checkMaster(Member member) {
+        boolean masterById =
+                member.membership().nodeId().equals(member.membership().masterId());
+        if (masterById != member.isMaster() && member.mode().configd()) {
+            findings.add(blocks(node, LeaveSentences.MASTER_UNCLEAR));
+        } else if (!plan.newMaster().isEmpty()) {
+            findings.add(informs(node, LeaveSentences.handsMasterTo(plan.newMaster())));
+        } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
+            String text = LeaveSentences.protocolTooOld(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL);
+            findings.add(needsConsent(node, text).ofKind(LEAVES_AS_MASTER));
+        } else if (member.isMaster()) {
+            findings.add(blocks(node, LeaveSentences.NO_SUCCESSOR));
+        }
+    }
+
+    private void checkApplications() {
+        plan.applications().forEach(name -> findings.add(informs(node, LeaveSentences.applicationIsHalted(name))));
+        survey.unknown()
+                .forEach((name, why) -> findings.add(blocks(node, LeaveSentences.applicationUnknown(name, why))));
+    }
+}

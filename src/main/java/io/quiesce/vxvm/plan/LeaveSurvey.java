@@ -1,0 +1,50 @@
+package io.quiesce.vxvm.plan;
+
+import io.quiesce.command.Reading;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.volumes.ClusterMount;
+import io.quiesce.vxvm.volumes.Openness;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The probe results that are collected before a node leaves.
+ *
+ * @param node the inventory name of the leaving node
+ * @param leaving the probe result of that node
+ * @param openness the shared volumes that are open on that node
+ * @param others the probe results of the other inventory nodes, by name
+ * @param later each node's membership a moment later; this second sample shows whether the cluster is quiet
+ * @param running the inventory's applications that run on the node
+ * @param unknown the applications whose status could not be read, each with the reason
+ */
+public record LeaveSurvey(
+        String node,
+        Reading<Member> leaving,
+        Reading<Openness> openness,
+        Map<String, Reading<Member>> others,
+        Map<String, Reading<Membership>> later,
+        Set<String> running,
+        Map<String, String> unknown) {
+
+    public LeaveSurvey {
+        others = Map.copyOf(others);
+        later = Map.copyOf(later);
+        running = Set.copyOf(running);
+        unknown = Map.copyOf(unknown);
+    }
+
+    /** Returns the probe results of all nodes, the leaving one too. */
+    Map<String, Reading<Member>> looks() {
+        Map<String, Reading<Member>> looks = new TreeMap<>(others);
+        looks.put(node, leaving);
+        return looks;
+    }
+
+    List<ClusterMount> mounts() {
+        return openness.asOptional().map(Openness::mounts).orElse(List.of());
+    }
+}

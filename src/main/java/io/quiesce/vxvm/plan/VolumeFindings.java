@@ -1,0 +1,121 @@
+package io.quiesce.vxvm.plan;
+
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.volumes.ClusterMount;
+import io.quiesce.vxvm.volumes.DiskGroup;
+import io.quiesce.vxvm.volumes.Holder;
+import io.quiesce.vxvm.volumes.HolderKind;
+import io.quiesce.vxvm.volumes.Mounts;
+import io.quiesce.vxvm.volumes.Openness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes the findings about a leaving node's open volumes, their holders and its mounts. */
+final class VolumeFindings {
+
+    /** The key with which VCS locks its own mounts. */
+    private static final String KEY_OF_VCS = "VCS";
+
+    private final LeavePlan plan;
+    private final List<Finding> findings = new ArrayList<>();
+
+    VolumeFindings(LeavePlan plan) {
+        this.plan = plan;
+    }
+
+    List<Finding> all(Member member, Reading<Openness> look) {
+        if (look instanceof NotRead<Openness> failed) {
+            return List.of(blocks(plan.node(), OpenVolumeSentences.unreadable(failed.why())));
+        }
+        Openness openness = look.orElseThrow();
+        checkEveryGroupWasRead(member, openness);
+        openness.open().forEach(volume -> checkHolders(openness, volume.key()));
+        openness.mounts().forEach(this::checkMount);
+        return findings;
+    }
+
+    /** Blocks unless every shared disk group was read. Missing output must not count as "nothing is open". */
+    private void checkEveryGroupWasRead(Member member, Openness openness) {
+        long listed = member.groups().stream().filter(DiskGroup::shared).count();
+        if (listed != openness.groups()) {
+            findings.add(blocks(plan.node(), OpenVolumeSentences.groupsMissing(openness.groups(), listed)));
+        }
+    }
+
+    private void checkHolders(Openness openness, String volume) {
+        List<Holder> holders = openness.holders().getOrDefault(volume, List.of());
+        if (holders.isEmpty() || holders.stream().anyMatch(holder -> holder.kind() == HolderKind.UNKNOWN)) {
+            findings.add(blocks(volume, OpenVolumeSentences.KERNEL_OPENER));
+            return;
+        }
+        List<String> programs = holders.stream()
+                .filter(holder -> holder.kind() == HolderKind.PROCESS)
+                .map(Holder::name)
+                .toList();
+        findings.add(
+                programs.isEmpty()
+                        ? informs(volume, OpenVolumeSentences.heldBy(openness.holdersText(volume)))
+                        : programsFinding(volume, programs));
+        for (Holder holder : holders) {
+            Optional<String> text = advice(holder).map(advice -> OpenVolumeSentences.releaseByHand(holder, advice));
+            text.ifPresent(sentence -> findings.add(needsConsent(volume, sentence)));
+        }
+    }
+
+    /**
+     * The run cannot tell which processes VCS or the inventory manages. An unmanaged process keeps the node in the
+     * cluster after the service groups have moved. Processes come and go, so the consent applies to the volume.
+     */
+    private static Finding programsFinding(String volume, List<String> programs) {
+        return needsConsent(volume, OpenVolumeSentences.usedBy(programs)).ofKind("used by programs");
+    }
+
+    /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
+    private Optional<String> advice(Holder holder) {
+        return switch (holder.kind()) {
+            case NFS_EXPORT -> Optional.of(OpenVolumeSentences.UNEXPORT);
+            case SWAP -> Optional.of(OpenVolumeSentences.SWAP_OFF);
+            case LOOP -> Optional.of(OpenVolumeSentences.DETACH);
+            case CHECKPOINT ->
+                plan.mounts().stream().map(Holder::of).anyMatch(holder::equals)
+                        ? Optional.empty()
+                        : Optional.of(OpenVolumeSentences.UNMOUNT);
+            case PROCESS, MOUNT, UNKNOWN -> Optional.empty();
+        };
+    }
+
+    private void checkMount(ClusterMount mount) {
+        if (plan.mounts().contains(mount)) {
+            findings.add(informs(plan.node(), OpenVolumeSentences.unmountedByRun(mount)));
+            checkLock(mount);
+        } else if (!mount.lockKey().isEmpty() && !mount.lockKey().equals(KEY_OF_VCS)) {
+            findings.add(needsConsent(plan.node(), OpenVolumeSentences.foreignKey(mount)));
+        }
+        if (!mount.isCheckpoint() && mount.primary().equals(plan.host())) {
+            findings.add(informs(plan.node(), OpenVolumeSentences.primary(mount, nextPrimary(mount))));
+        }
+    }
+
+    private void checkLock(ClusterMount mount) {
+        if (!Mounts.canUnmount(mount)) {
+            findings.add(blocks(plan.node(), OpenVolumeSentences.unusableKey(mount)));
+        } else if (mount.lock()) {
+            findings.add(informs(plan.node(), OpenVolumeSentences.unlocked(mount)));
+        }
+    }
+
+    private Optional<String> nextPrimary(ClusterMount mount) {
+        return plan.primaries().stream()
+                .filter(primary -> primary.point().equals(mount.point()))
+                .map(PrimaryMove::toNode)
+                .findFirst();
+    }
+}

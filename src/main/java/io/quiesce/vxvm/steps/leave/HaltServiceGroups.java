@@ -1,0 +1,80 @@
+package io.quiesce.vxvm.steps.leave;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.vxvm.vcs.GroupMove;
+import io.quiesce.vxvm.vcs.ServiceGroups;
+import io.quiesce.vxvm.vcs.Vcs;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Halts one group at a time, and skips groups that are already offline on the node. */
+@Described(
+        name = "Halt service groups",
+        version = 2,
+        text = "The step halts each service group of the approved plan that mounts nothing, parents "
+                + "before children. It asks VCS to switch the group to another node or to take it offline. "
+                + "It waits until VCS says that this is done.",
+        destructive = true,
+        plan = true)
+@Component
+final class HaltServiceGroups implements Step {
+
+    private final ApprovedPlan plans;
+    private final LeaveRecords records;
+    private final LeaveSteps steps;
+
+    HaltServiceGroups(ApprovedPlan plans, LeaveRecords records, LeaveSteps steps) {
+        this.plans = plans;
+        this.records = records;
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        records.change(assignment.rootId(), record -> record.withNode(plan.node()));
+        List<GroupMove> moves =
+                plan.moves().stream().filter(move -> !move.mounts()).toList();
+        if (moves.isEmpty()) {
+            return Outcome.done();
+        }
+        Reading<Vcs> look = round.readServiceGroups();
+        if (look instanceof Reading.NotRead<Vcs> silent) {
+            return round.unanswered(silent);
+        }
+        Vcs vcs = look.orElseThrow();
+        for (GroupMove move : moves) {
+            if (!vcs.isOffline(move.group(), plan.host())) {
+                return halt(round, plan.host(), move, vcs);
+            }
+        }
+        return Outcome.done();
+    }
+
+    private Outcome halt(NodeRound round, String host, GroupMove move, Vcs vcs) {
+        String group = move.group();
+        records.change(round.rootId(), record -> record.withGroup(move));
+        if (vcs.isMoving(group, host)) {
+            return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
+        }
+        ServiceGroups groups = new ServiceGroups(round.runner());
+        Reading<ActReceipt> answer = move.to().isEmpty()
+                ? groups.offline(round.node(), group, host)
+                : groups.switchTo(round.node(), group, move.to());
+        return round.afterRequest(
+                answer, "VCS refused to halt the service group " + group, VxvmStepSentences.notOffline(group, vcs));
+    }
+}

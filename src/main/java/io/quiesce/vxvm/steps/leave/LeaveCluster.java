@@ -1,0 +1,211 @@
+package io.quiesce.vxvm.steps.leave;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Clustering;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.LeaveProof;
+import io.quiesce.vxvm.plan.LeaveWait;
+import io.quiesce.vxvm.steps.state.AgreedUse;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.HeldVolumes;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import io.quiesce.vxvm.volumes.Openness;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * The request is one act, which the node starts once per attempt, even if the connection or the engine fails. If the
+ * answer is lost, the step sends the same act again to learn its result.
+ *
+ * <p>The step records the point of no return before it sends the request. While it waits, it stores each probe as a
+ * sample with the reasons for the delay.
+ */
+@Described(
+        name = "Leave cluster",
+        version = 2,
+        text = "The step looks a last time whether anything stands in the way of the leave. Then it asks "
+                + "the node to leave. The node acts on this request only once, even if the connection is "
+                + "lost. From the request on there is no way back. The step waits until the node is out, "
+                + "however long that takes.",
+        sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
+        destructive = true,
+        plan = true,
+        needs = {"proveVolumesClosed", "handOverMaster", "waitUntilNodeMayLeave"},
+        owes = "verifyLeave")
+@Component
+final class LeaveCluster implements Step {
+
+    private final ApprovedPlan plans;
+    private final LeaveRecords records;
+    private final ClusterMembers members;
+    private final LeaveSteps steps;
+    private final LeaveLook look;
+    private final Transcript transcript;
+
+    LeaveCluster(
+            ApprovedPlan plans,
+            LeaveRecords records,
+            ClusterMembers members,
+            LeaveSteps steps,
+            LeaveLook look,
+            Transcript transcript) {
+        this.plans = plans;
+        this.records = records;
+        this.members = members;
+        this.steps = steps;
+        this.look = look;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        LeaveRecord record = records.of(assignment.rootId());
+        Reading<Membership> membership = round.readMembership();
+        if (LeaveProof.isOut(membership).orElse(false)) {
+            records.change(assignment.rootId(), before -> before.withLeave(LeaveProgress.OUT));
+            steps.recordWait(assignment, plan, List.of());
+            return Outcome.done(Map.of("leftCleanly", false));
+        }
+        if (record.leave() == LeaveProgress.OUT && membership.asOptional().isPresent()) {
+            return round.failed(plan.node() + " was out of the cluster and is a member again."
+                    + " It is not asked to leave a second time by this run.");
+        }
+        return record.isPastReturn() ? followLeave(round, plan, record) : beginLeave(round, plan, record, membership);
+    }
+
+    private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
+        List<String> obstacles = LeaveObstacles.of(plan, look.before(round, plan, membership));
+        if (!obstacles.isEmpty()) {
+            return heldUp(round, plan, obstacles);
+        }
+        passPointOfNoReturn(round, plan);
+        Reading<ActReceipt> answer = sendRequest(round, plan);
+        if (answer instanceof NotRead<ActReceipt> lost && wasNeverSent(lost)) {
+            takeBack(round, plan);
+            return lost.isSilence()
+                    ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
+                    : round.failed(LeaveSteps.sentence(lost.why()));
+        }
+        return recordAnswer(round, plan, record, answer)
+                .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
+    }
+
+    private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
+        Reading<Openness> openness = round.readOpenness();
+        if (mayAskAgain(round, plan, record, openness)) {
+            Optional<Outcome> refused = recordAnswer(round, plan, record, sendRequest(round, plan));
+            if (refused.isPresent()) {
+                return refused.get();
+            }
+        }
+        return awaitLeave(round, plan, openness);
+    }
+
+    /**
+     * Whether to send the same request again. An unconfirmed request may start the leave, so the volumes must be closed
+     * but for the holders that two people agreed to cut off. An accepted request starts nothing, and only reveals a later refusal. Under VCS that
+     * is unnecessary, because the first answer is final.
+     */
+    private static boolean mayAskAgain(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Openness> openness) {
+        if (record.leave() == LeaveProgress.ACCEPTED) {
+            return plan.actor() == Actor.NONE;
+        }
+        AgreedUse agreed = round.agreedUse();
+        return openness instanceof Reading.Read<Openness> read
+                && (read.value().allClosed()
+                        || (agreed.isForced()
+                                && agreed.uncovered(HeldVolumes.all(plan.node(), read.value()))
+                                        .isEmpty()));
+    }
+
+    /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
+    private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
+        steps.recordWait(round.assignment(), plan, obstacles);
+        return round.disturbed(VxvmStepSentences.notAsked(obstacles));
+    }
+
+    private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {
+        // each survivor counts the recovered blocks of the whole cluster; the second is a spare
+        List<String> counting = plan.survivors().stream().limit(2).toList();
+        Map<String, Map<String, Long>> recovered = members.recoveredBlocks(plan.cluster(), counting, round.runner());
+        records.change(round.rootId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
+        transcript.passesPointOfNoReturn(round.rootId(), plan.node());
+        transcript.note(
+                round.rootId(),
+                "%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
+    }
+
+    private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
+        return new Clustering(round.runner()).leave(round.node(), plan.actor(), plan.cvmGroup(), plan.host());
+    }
+
+    /** Returns an outcome only if the node refused. A lost answer leaves the record as it is. */
+    private Optional<Outcome> recordAnswer(
+            NodeRound round, LeavePlan plan, LeaveRecord record, Reading<ActReceipt> answer) {
+        if (answer instanceof NotRead<ActReceipt>) {
+            return Optional.empty();
+        }
+        Optional<String> refusal = LeaveSteps.refusal(answer);
+        if (refusal.isPresent()) {
+            takeBack(round, plan);
+            return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
+        }
+        if (record.leave() != LeaveProgress.ACCEPTED) {
+            records.change(round.rootId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
+        }
+        return Optional.empty();
+    }
+
+    /** Another engine may have taken over a cancelled step and sent the request. The record must then stay as it is. */
+    private static boolean wasNeverSent(NotRead<ActReceipt> lost) {
+        return lost.result() instanceof CommandResult.NotStarted notStarted
+                && notStarted.reason() != CommandResult.Reason.CANCELLED;
+    }
+
+    private void takeBack(NodeRound round, LeavePlan plan) {
+        records.change(round.rootId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        transcript.clearPointOfNoReturn(round.rootId());
+        transcript.note(round.rootId(), "%s has not taken the request to leave".formatted(plan.node()));
+    }
+
+    private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
+        Reading<Member> member = round.readMember();
+        Map<String, Reading<Member>> survivors = members.lookAtEach(plan.cluster(), plan.survivors(), round.runner());
+        if (LeaveSteps.isOffTheNetwork(member)
+                && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
+            transcript.note(
+                    round.rootId(),
+                    "%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
+            return Outcome.done(Map.of("leftCleanly", false));
+        }
+        return waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors));
+    }
+
+    private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
+        steps.recordWait(round.assignment(), plan, List.of(reason));
+        return steps.again(round.assignment());
+    }
+}

@@ -1,0 +1,51 @@
+package io.quiesce.vxvm.steps.leave;
+
+import io.quiesce.execution.api.Step;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.vxvm.steps.recovery.SampleRecovery;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import org.springframework.stereotype.Component;
+
+/**
+ * Refuses "abandon" once the node may be leaving, because no decision can stop a leave. People may still abandon the
+ * run if the failed step is {@link SampleRecovery}. Also refuses to skip <i>Leave cluster</i> before the request was
+ * sent, because the node has not left.
+ */
+@Component
+public final class LeaveFailureRule implements DecisionRule {
+
+    private final LeaveRecords records;
+
+    public LeaveFailureRule(LeaveRecords records) {
+        this.records = records;
+    }
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public String runbooks() {
+        return "vxvm-clean-leave";
+    }
+
+    @Override
+    public void check(String rootId, String choice, DecisionScope scope) {
+        LeaveRecord record = records.of(rootId);
+
+        boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
+        if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
+            throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."
+                    + " Try again, or skip what could not be proved.");
+        }
+        boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
+        if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
+            throw new DecisionRefused(
+                    record.node() + " has not been asked to leave, so there is nothing to skip: try again or abandon.");
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package io.quiesce.vxvm.steps.leave;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.transcript.Origin;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.cluster.BeforeReboot;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.LeaveProof;
+import io.quiesce.vxvm.plan.LeaveProof.LeaveVerdict;
+import io.quiesce.vxvm.probes.RecoveredBlocks;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.vxvm.steps.state.VxvmSettings;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** The leave is clean only if both probes agree and the survivors' recovery counters have not grown. */
+@Described(
+        name = "Verify leave",
+        version = 2,
+        text = "The step asks the node and the members that stay whether they agree that the node has "
+                + "left. It asks again a little later, since a resynchronisation takes a moment to show. It "
+                + "also ends the command that asked the node to leave.",
+        sets =
+                @Described.Sets(
+                        name = "leftCleanly",
+                        text = "true only if both sides agree, twice, and nothing was resynchronised"),
+        destructive = true,
+        plan = true,
+        needs = "leaveCluster",
+        owes = "sampleRecovery",
+        doneWhen = "leftCleanly")
+@Component
+final class VerifyLeave implements Step {
+
+    /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
+    private static final int SILENCES = 3;
+
+    private final ApprovedPlan plans;
+    private final LeaveRecords records;
+    private final ClusterMembers members;
+    private final LeaveSteps steps;
+    private final VxvmSettings settings;
+    private final Drains drains;
+    private final Transcript transcript;
+
+    VerifyLeave(
+            ApprovedPlan plans,
+            LeaveRecords records,
+            ClusterMembers members,
+            LeaveSteps steps,
+            VxvmSettings settings,
+            Drains drains,
+            Transcript transcript) {
+        this.plans = plans;
+        this.records = records;
+        this.members = members;
+        this.steps = steps;
+        this.settings = settings;
+        this.drains = drains;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        Reading<Member> member = round.readMember();
+        Map<String, Reading<Member>> survivors =
+                members.lookAtEach(plan.cluster(), plan.survivors(), assignment.runner());
+        LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
+        Optional<Instant> cleanSince = cleanSince(recordVerdict(assignment, plan, verdict));
+        if (cleanSince.isPresent()) {
+            return steps.timeSince(cleanSince.get()).compareTo(settings.settleFor()) < 0
+                    ? Outcome.again(settings.settleFor())
+                    : finishByCounters(round, plan, member, survivors);
+        }
+        boolean silent = member.asOptional().isEmpty();
+        if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
+            // a host that is silent for a moment has not crashed
+            Duration patience = settings.settleFor().multipliedBy(SILENCES);
+            boolean mayComeBack = silent && steps.timeSince(assignment.since()).compareTo(patience) < 0;
+            return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
+        }
+        return round.againOrFailed(LeaveSteps.sentence(doubt(verdict).orElseThrow()));
+    }
+
+    /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
+    private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, LeaveVerdict verdict) {
+        Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
+        return drains.keep(assignment, "proof", "doubts", row.stream().toList());
+    }
+
+    private static Optional<String> doubt(LeaveVerdict verdict) {
+        return verdict instanceof LeaveVerdict.LeaveDoubt doubt ? Optional.of(doubt.why()) : Optional.empty();
+    }
+
+    /** Returns when the latest series of clean samples began; empty if the last sample is not clean. */
+    static Optional<Instant> cleanSince(List<Sample> looks) {
+        Optional<Instant> since = Optional.empty();
+        for (int i = looks.size() - 1; i >= 0 && looks.get(i).left() == 0; i--) {
+            since = Optional.of(looks.get(i).at());
+        }
+        return since;
+    }
+
+    /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
+    private Outcome finishByCounters(
+            NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
+        Map<String, Map<String, Long>> before = records.of(round.rootId()).recovered();
+        Set<String> grown = new TreeSet<>();
+        members.recoveredBlocks(plan.cluster(), before.keySet(), round.runner())
+                .forEach((name, blocks) -> grown.addAll(
+                        RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
+        String evidence = grown.isEmpty()
+                ? VxvmStepSentences.agreementClause(survivors)
+                : "a resynchronisation was over before it was seen, in " + String.join(", ", grown);
+        return finish(round, member, grown.isEmpty(), evidence);
+    }
+
+    private Outcome finish(NodeRound round, Reading<Member> look, boolean cleanly, String evidence) {
+        Optional<Member> member = look.asOptional();
+        if (member.isPresent()) {
+            stopLeaveCommand(round);
+        }
+        String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
+        transcript.note(round.rootId(), round.node().node() + verdict + evidence);
+        member.flatMap(BeforeReboot::warning).ifPresent(warning -> transcript.note(round.rootId(), warning));
+        return Outcome.done(Map.of("leftCleanly", cleanly));
+    }
+
+    private void stopLeaveCommand(NodeRound round) {
+        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.rootId()));
+        if (!(ended instanceof Exited exited && exited.ok())) {
+            transcript.note(
+                    round.rootId(),
+                    "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
+                            .formatted(round.node().node(), Reading.endingText(ended)));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.vxvm.steps.recovery;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Leases;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/**
+ * If no member answers, the step assumes that recovery is needed. The watch that follows then asks the operator.
+ *
+ * <p>A run with nothing to assess ends after this step. Its start cannot be refused, because the start request returns
+ * before any host is probed.
+ */
+@Described(
+        name = "Assess recovery",
+        version = 2,
+        text = "The step asks every node of the cluster which volumes need resynchronisation. It also "
+                + "asks which log makes the resynchronisation short. It notes the answers in the run and "
+                + "changes nothing.",
+        sets = @Described.Sets(name = "needsRecovery", text = "false only if every volume is known to be whole"),
+        raisesStepFailed = false)
+@Component
+final class AssessRecovery implements Step {
+
+    private final Leases leases;
+    private final ClusterMembers members;
+    private final Transcript transcript;
+
+    AssessRecovery(Leases leases, ClusterMembers members, Transcript transcript) {
+        this.leases = leases;
+        this.members = members;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String rootId = assignment.rootId();
+        String cluster = leases.ofRun(rootId).cluster();
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster, assignment.runner());
+        Recovery recovery = Recovery.of(looks);
+        new TreeMap<>(recovery.silentNodes())
+                .forEach((node, why) -> transcript.note(rootId, silenceSentence(node, looks, why)));
+        for (DrainRow row : RecoveryRows.of(recovery)) {
+            transcript.note(rootId, "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
+        }
+        boolean whole = recovery.isWhole(looks.keySet());
+        if (whole) {
+            transcript.note(rootId, "No volume of %s needs recovery.".formatted(cluster));
+        }
+        return Outcome.done(Map.of("needsRecovery", !whole));
+    }
+
+    private static String silenceSentence(String node, Map<String, Reading<Member>> looks, String reason) {
+        return looks.get(node) instanceof Reading.NotRead<Member>
+                ? node + " could not be asked: " + reason
+                : node + " cannot tell what needs recovery: " + reason;
+    }
+}

@@ -1,0 +1,79 @@
+package io.quiesce.vxvm.steps.recovery;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Sample recovery",
+        text = "Asks every member which volumes are being resynchronised or have to be, and how far each is.",
+        parts = Drains.class,
+        doneWhen = "drained")
+@Component
+public final class SampleRecovery implements Step {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final ClusterMembers members;
+    private final LeaveSteps steps;
+    private final Drains drains;
+    private final Transcript transcript;
+
+    SampleRecovery(
+            Leases leases,
+            Inventory inventory,
+            ClusterMembers members,
+            LeaveSteps steps,
+            Drains drains,
+            Transcript transcript) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.members = members;
+        this.steps = steps;
+        this.drains = drains;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        String name = leases.ofRun(assignment.rootId()).cluster();
+        Optional<Cluster> cluster = inventory.cluster(name);
+        return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone(name);
+    }
+
+    /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
+    private Outcome clusterIsGone(String cluster) {
+
+        return Outcome.failed(Failure.of(
+                name(), "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
+    }
+
+    private Outcome sample(Assignment assignment, Cluster cluster) {
+        List<String> nodes = cluster.nodeNames();
+        Recovery recovery = Recovery.of(members.lookAtAll(cluster.name(), assignment.runner()));
+        if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
+            String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
+            return steps.round(this, assignment, new Target(cluster.name(), silent))
+                    .disturbed(VxvmStepSentences.nobodyTells(cluster.name(), recovery));
+        }
+        if (recovery.volumes().isEmpty()) {
+            transcript.note(assignment.rootId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
+        }
+        return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
+    }
+}

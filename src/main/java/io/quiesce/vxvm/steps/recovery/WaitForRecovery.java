@@ -1,0 +1,82 @@
+package io.quiesce.vxvm.steps.recovery;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.RejoinPlan;
+import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Stores each probe as a sample with the reasons for the wait. */
+@Described(
+        name = "Wait for recovery",
+        text = "Waits while a member resynchronises, reconfigures or fences: a node is not admitted before.",
+        inputs =
+                @Described.Input(
+                        name = "drainLimit",
+                        label = "Limit",
+                        text = "For how long to wait before a person is asked. ${drainLimit}: as the run was "
+                                + "started.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "${drainLimit}"))
+@Component
+final class WaitForRecovery implements Step {
+
+    private final ApprovedPlan plans;
+    private final ClusterMembers members;
+    private final LeaveSteps steps;
+    private final Drains drains;
+
+    WaitForRecovery(ApprovedPlan plans, ClusterMembers members, LeaveSteps steps, Drains drains) {
+        this.plans = plans;
+        this.members = members;
+        this.steps = steps;
+        this.drains = drains;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
+        Map<String, Reading<Member>> looks = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
+        NodeRound round = steps.round(this, assignment, plan.target());
+        if (Member.answeredAmong(looks).isEmpty()) {
+            Reading<Member> first = looks.values().iterator().next();
+            return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
+        }
+        List<DrainRow> rows = reasonsToWait(looks);
+        drains.keep(assignment, "join", "reasons", rows);
+        if (rows.isEmpty()) {
+            return Outcome.done();
+        }
+        return round.on(plan.members().get(0))
+                .againWithin(LeaveSteps.drainLimit(assignment), VxvmStepSentences.nobodyAdmitted(rows));
+    }
+
+    private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(Recovery.of(looks)));
+        Member.answeredAmong(looks).forEach((name, member) -> {
+            if (!member.membership().isQuiet()) {
+                rows.add(new DrainRow("a reconfiguration", name, "is running"));
+            }
+            if (member.fencing()) {
+                rows.add(new DrainRow("fencing", name, "is in progress"));
+            }
+        });
+        return rows;
+    }
+}

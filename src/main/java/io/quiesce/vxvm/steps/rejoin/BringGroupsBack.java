@@ -1,0 +1,75 @@
+package io.quiesce.vxvm.steps.rejoin;
+
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Restores the groups, then the applications, each in the reverse of the order in which they were halted. */
+@Described(
+        name = "Bring groups back",
+        version = 2,
+        text = "The step puts back what the record of the leave lists. First it brings back the service "
+                + "groups that mount nothing, children before parents. VCS switches such a group back or "
+                + "brings it online. Then the step starts the other applications. It leaves alone what runs "
+                + "already.",
+        destructive = true,
+        plan = true,
+        needs = "mountFileSystems")
+@Component
+final class BringGroupsBack implements Step {
+
+    private static final String SKIPPING = "What is not back stays where it is.";
+
+    private final TakenFromNode takenFromNode;
+    private final Inventory inventory;
+    private final LeaveSteps steps;
+
+    BringGroupsBack(TakenFromNode takenFromNode, Inventory inventory, LeaveSteps steps) {
+        this.takenFromNode = takenFromNode;
+        this.inventory = inventory;
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        NodeToRestore taken = takenFromNode.of(assignment);
+        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+        return GroupsBack.bringNext(round, taken, group -> !group.mounts())
+                .orElseGet(() -> startNextApplication(round, taken.record()));
+    }
+
+    private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
+        for (String name : LeaveRecord.lastFirst(record.applications())) {
+            Optional<Application> application = application(round.node().cluster(), name);
+            if (application.isEmpty()) {
+                return round.failed("%s was halted and is not in the inventory any more.".formatted(name));
+            }
+            if (!application.get().mayRunOn(round.node().node())) {
+                return round.failed(
+                        "%s was halted on this node, which the inventory no longer names for it.".formatted(name));
+            }
+            Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});
+            if (unfinished.isPresent()) {
+                return unfinished.get();
+            }
+        }
+        return Outcome.done();
+    }
+
+    private Optional<Application> application(String cluster, String name) {
+        return inventory.cluster(cluster).map(Cluster::applications).orElse(List.of()).stream()
+                .filter(application -> application.name().equals(name))
+                .findFirst();
+    }
+}

@@ -1,0 +1,175 @@
+package io.quiesce.vxvm.steps.rejoin;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Clustering;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.cluster.MembershipState;
+import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.plan.JoinProof;
+import io.quiesce.vxvm.plan.JoinProof.JoinVerdict;
+import io.quiesce.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
+import io.quiesce.vxvm.steps.recovery.RecoveryRows;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.RejoinPlan;
+import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The step waits out a temporary refusal. Any other refusal fails the step, so that the operator decides. */
+@Described(
+        name = "Join cluster",
+        version = 3,
+        text = "The step asks the node to join the cluster, through VCS or directly. The node acts on "
+                + "this request only once. If a recovery kept the node out, the step asks again after the "
+                + "recovery. It waits until the node and the other members agree that the node has joined. "
+                + "It goes on waiting while time alone may help. If the members refuse the node because of a "
+                + "recovery although no volume is recovered, a person is asked after the limit.",
+        inputs =
+                @Described.Input(
+                        name = "drainLimit",
+                        label = "Limit",
+                        text = "For how long the members may refuse the node while nothing is recovered, before a "
+                                + "person is asked. ${drainLimit}: as the run was started.",
+                        kind = InputKind.DURATION,
+                        defaultValue = "${drainLimit}"),
+        destructive = true,
+        plan = true,
+        needs = "waitForRecovery")
+@Component
+final class JoinCluster implements Step {
+
+    private static final String DRAIN = "join";
+
+    private final ApprovedPlan plans;
+    private final LeaveRecords records;
+    private final ClusterMembers members;
+    private final LeaveSteps steps;
+    private final Drains drains;
+    private final Transcript transcript;
+
+    JoinCluster(
+            ApprovedPlan plans,
+            LeaveRecords records,
+            ClusterMembers members,
+            LeaveSteps steps,
+            Drains drains,
+            Transcript transcript) {
+        this.plans = plans;
+        this.records = records;
+        this.members = members;
+        this.steps = steps;
+        this.drains = drains;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
+        NodeRound round = steps.round(this, assignment, plan.target());
+        Reading<Member> own = round.readMember();
+        Map<String, Reading<Member>> others = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
+        JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
+        if (!(verdict instanceof NotJoined notJoined)) {
+            return finish(assignment, plan.node(), others);
+        }
+        if (own instanceof Reading.NotRead<Member> silent) {
+            return round.unanswered(silent);
+        }
+        Membership membership = own.orElseThrow().membership();
+        if (assignment.round() > 0 && JoinProof.wasTurnedAway(membership)) {
+            new Clustering(round.runner()).forgetJoin(round.node());
+            return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
+        }
+        return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
+    }
+
+    private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
+        drains.keep(assignment, DRAIN, "reasons", List.of());
+        transcript.note(assignment.rootId(), node + " is a member: " + VxvmStepSentences.agreementClause(others));
+        records.change(assignment.rootId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        return Outcome.done();
+    }
+
+    private Outcome joinAfterRecovery(NodeRound round, RejoinPlan plan, NotJoined verdict, Recovery recovery) {
+        if (!recovery.volumes().isEmpty()) {
+            return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
+        }
+        List<Sample> samples = transcript.samples(round.rootId(), DRAIN);
+        Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
+        return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
+                ? join(round, plan, verdict)
+                : round.failed(VxvmStepSentences.refusedForNothing(quiet));
+    }
+
+    private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {
+        Optional<String> refusal = LeaveSteps.refusal(
+                new Clustering(round.runner()).join(round.node(), plan.actor(), plan.cvmGroup(), plan.host()));
+        if (refusal.isEmpty()) {
+            return awaitJoin(round, verdict);
+        }
+        // without a monitor, startnode itself was refused, so the reason is current; under VCS it may be stale
+        return plan.actor() == Actor.NONE && wasTurnedAway(round)
+                ? waitWithoutLimit(round, JoinProof.RECOVERY_IN_PROGRESS, List.of())
+                : round.refused("The node was asked to join and refused", refusal.get());
+    }
+
+    private boolean wasTurnedAway(NodeRound round) {
+        Reading<Membership> membership = round.readMembership();
+        return membership.asOptional().filter(JoinProof::wasTurnedAway).isPresent();
+    }
+
+    private Outcome awaitJoin(NodeRound round, NotJoined verdict) {
+        if (verdict instanceof JoinVerdict.NotAdmitted && round.assignment().round() > 0) {
+            return round.refused("The node was not admitted", verdict.why());
+        }
+        if (verdict instanceof JoinVerdict.JoinPending) {
+            return waitWithoutLimit(round, verdict.why(), List.of());
+        }
+        recordWait(round, verdict.why(), List.of());
+        return round.againOrFailed(LeaveSteps.sentence(verdict.why()));
+    }
+
+    private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
+        recordWait(round, reason, recovering);
+        return steps.again(round.assignment());
+    }
+
+    /** Records a sample with one row for the reason and one for each volume in recovery. */
+    private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
+        List<DrainRow> rows = new ArrayList<>(recovering);
+        rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
+        drains.keep(round.assignment(), DRAIN, "reasons", rows);
+    }
+
+    /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */
+    static Instant quietSince(Instant begun, List<Sample> samples) {
+        return samples.stream()
+                .filter(sample -> sample.at().isAfter(begun) && sample.left() > 1)
+                .map(Sample::at)
+                .max(Comparator.naturalOrder())
+                .orElse(begun);
+    }
+}

@@ -1,0 +1,116 @@
+package io.quiesce.vxvm.steps.rejoin;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Moments;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.plan.JoinFindings;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveWording;
+import io.quiesce.vxvm.steps.state.RejoinPlan;
+import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.vcs.ServiceGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Survey before a rejoin",
+        text = "Looks at the node and at every member without changing anything, and makes the plan from "
+                + "the record of the last leave.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeRejoin implements PlanSurvey {
+
+    private final Leases leases;
+    private final Inventory inventory;
+    private final ClusterMembers members;
+    private final LeaveRecords records;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+
+    SurveyBeforeRejoin(
+            Leases leases,
+            Inventory inventory,
+            ClusterMembers members,
+            LeaveRecords records,
+            ApprovedPlan plans,
+            HostCheck hosts) {
+        this.leases = leases;
+        this.inventory = inventory;
+        this.members = members;
+        this.records = records;
+        this.plans = plans;
+        this.hosts = hosts;
+    }
+
+    @Override
+    public Class<SurveyedRejoin> plan() {
+        return SurveyedRejoin.class;
+    }
+
+    @Override
+    public Outcome run(Assignment assignment) {
+        Lease lease = leases.ofRun(assignment.rootId());
+        Cluster cluster = inventory.require(lease.cluster());
+        String node = lease.setting("node");
+        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
+        Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
+        RejoinPlan plan = plan(cluster, node, looks, lastLeave);
+        List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
+        List<String> answering = looks.values().stream()
+                .flatMap(look -> look.asOptional().stream())
+                .map(Member::node)
+                .toList();
+        SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, assignment, answering, List.of()));
+        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    private static RejoinPlan plan(
+            Cluster cluster, String node, Map<String, Reading<Member>> looks, Optional<DatedLeaveRecord> lastLeave) {
+        Optional<Member> own = Optional.ofNullable(looks.get(node)).flatMap(Reading::asOptional);
+        List<Member> others = Member.joinedAmong(looks).values().stream()
+                .filter(member -> !member.node().equals(node))
+                .toList();
+        return new RejoinPlan(
+                cluster.name(),
+                node,
+                own.map(Member::host).orElse(""),
+                own.map(member -> Actor.forJoin(member, others)).orElse(Actor.UNCLEAR),
+                cvmGroup(own, others),
+                others.stream().map(Member::node).toList(),
+                own.map(member -> member.membership().reason()).orElse(""),
+                lastLeave.map(DatedLeaveRecord::run).orElse(""),
+                lastLeave.map(leave -> Moments.text(leave.at())).orElse(""),
+                lastLeave.map(leave -> RejoinPlan.undoing(leave.record())).orElse(List.of()));
+    }
+
+    private static String cvmGroup(Optional<Member> own, List<Member> others) {
+        return Stream.concat(own.stream(), others.stream())
+                .flatMap(member -> member.cvmGroup().stream())
+                .map(ServiceGroup::name)
+                .findFirst()
+                .orElse("");
+    }
+}

@@ -1,0 +1,74 @@
+package io.quiesce.vxvm.steps.state;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.probes.MemberLook;
+import io.quiesce.vxvm.probes.RecoveredBlocks;
+import io.quiesce.vxvm.volumes.Mounts;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+/** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
+@Component
+public final class ClusterMembers {
+
+    private final Inventory inventory;
+    private final FanOut fanOut;
+
+    ClusterMembers(Inventory inventory, FanOut fanOut) {
+        this.inventory = inventory;
+        this.fanOut = fanOut;
+    }
+
+    /** All nodes of the inventory, by name. */
+    public Map<String, Reading<Member>> lookAtAll(String cluster, CommandRunner runner) {
+        List<Node> nodes = inventory.require(cluster).nodes();
+        return lookAtEach(cluster, nodes.stream().map(Node::name).toList(), runner);
+    }
+
+    /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
+    public Map<String, Reading<Member>> lookAtEach(String cluster, Collection<String> nodes, CommandRunner runner) {
+        return probeEach(cluster, nodes, new MemberLook(runner)::look);
+    }
+
+    public Map<String, Reading<Membership>> memberships(
+            String cluster, Collection<String> nodes, CommandRunner runner) {
+        return probeEach(cluster, nodes, new MemberLook(runner)::membership);
+    }
+
+    /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
+    public Map<String, Map<String, Long>> recoveredBlocks(
+            String cluster, Collection<String> nodes, CommandRunner runner) {
+        Map<String, Map<String, Long>> counts = new TreeMap<>();
+        probeEach(cluster, nodes, new RecoveredBlocks(runner)::look)
+                .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
+        return counts;
+    }
+
+    /** Asks each node whether it has a cluster file system mounted at {@code point}. */
+    public Map<String, Reading<Boolean>> mounted(
+            String cluster, Collection<String> nodes, String point, CommandRunner runner) {
+        return probeEach(cluster, nodes, target -> new Mounts(runner).isMounted(target, point));
+    }
+
+    private <T> Map<String, Reading<T>> probeEach(
+            String cluster, Collection<String> nodes, Function<Target, Reading<T>> probe) {
+        Map<String, Reading<T>> readings = new TreeMap<>();
+        if (!nodes.isEmpty()) {
+            List<Target> targets = Target.listOf(cluster, nodes);
+            fanOut.over(targets, target -> Reading.readable(() -> probe.apply(target)))
+                    .forEach((target, reading) -> readings.put(target.node(), reading));
+        }
+        return readings;
+    }
+}

@@ -1,0 +1,126 @@
+package io.quiesce.vxvm.steps.state;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import io.quiesce.execution.SentChanges;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.vxvm.plan.LeavePlan;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The polling, timeouts and failure reports that the VxVM steps share. */
+@Component
+public final class LeaveSteps {
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    private final Decisions decisions;
+    private final VxvmSettings settings;
+    private final Drains drains;
+    private final Transcript transcript;
+    private final SentChanges changes;
+    private final Clock clock;
+
+    public LeaveSteps(
+            Decisions decisions,
+            VxvmSettings settings,
+            Drains drains,
+            Transcript transcript,
+            SentChanges changes,
+            Clock clock) {
+        this.decisions = decisions;
+        this.settings = settings;
+        this.drains = drains;
+        this.transcript = transcript;
+        this.changes = changes;
+        this.clock = clock;
+    }
+
+    public NodeRound round(Step step, Assignment assignment, Target node) {
+        return new NodeRound(this, step.name(), assignment, node, null);
+    }
+
+    SentChanges changes() {
+        return changes;
+    }
+
+    ApplicationChange change(ApplicationChange.Verb verb, Application application, Assignment assignment) {
+        return new ApplicationChange(verb, application, settings.doneWithin(), assignment, changes);
+    }
+
+    /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
+    public static Duration drainLimit(Assignment assignment) {
+        return Duration.parse(assignment.inputs().getOrDefault("drainLimit", "PT30M"));
+    }
+
+    public Duration timeSince(Instant moment) {
+        return Duration.between(moment, Instant.now(clock));
+    }
+
+    /** Looks again after a while; no thread waits meanwhile. */
+    public Outcome again(Assignment assignment) {
+        return Outcome.again(Pauses.after(timeSince(assignment.since()), SHORTEST_PAUSE, LONGEST_PAUSE));
+    }
+
+    /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
+    Optional<Duration> overdueWait(Assignment assignment) {
+        Duration waited = timeSince(transcript
+                .lastRequest(assignment.rootId(), assignment.step(), assignment.since())
+                .orElse(assignment.since()));
+        return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
+    }
+
+    /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
+    public void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
+        List<DrainRow> rows = reasons.stream()
+                .map(reason -> new DrainRow(reason, plan.node(), "waits"))
+                .toList();
+        drains.keep(assignment, "leave", "reasons", rows);
+    }
+
+    /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */
+    public static boolean isOffTheNetwork(Reading<?> look) {
+        return look instanceof NotRead<?> unread && unread.result() instanceof CommandResult.NotStarted;
+    }
+
+    /** Returns the holders that two people agreed to cut off in this run. */
+    AgreedUse agreedUse(String rootId) {
+        return AgreedUse.of(decisions.of(rootId));
+    }
+
+    public static String sentence(String why) {
+        return why.endsWith(".") ? why : why + ".";
+    }
+
+    /**
+     * Returns the reason if the program refused the request, or a permanent error prevented sending it. A lost
+     * connection or a timeout is not a refusal: the caller probes for the result.
+     */
+    public static Optional<String> refusal(Reading<ActReceipt> asked) {
+        if (asked instanceof NotRead<ActReceipt> unread) {
+            return unread.result() instanceof CommandResult.NotStarted && !unread.isSilence()
+                    ? Optional.of(unread.why())
+                    : Optional.empty();
+        }
+        ActReceipt answer = asked.orElseThrow();
+        String reason = answer.lastLine().isEmpty() ? "the program refused and said nothing" : answer.lastLine();
+        return answer.accepted() ? Optional.empty() : Optional.of(reason);
+    }
+}

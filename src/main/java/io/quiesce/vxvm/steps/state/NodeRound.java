@@ -1,0 +1,155 @@
+package io.quiesce.vxvm.steps.state;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Reading.NotRead;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange;
+import io.quiesce.steps.applications.ApplicationChange.Progress;
+import io.quiesce.steps.applications.ApplicationChange.State;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.probes.MemberLook;
+import io.quiesce.vxvm.probes.OpenVolumes;
+import io.quiesce.vxvm.vcs.Vcs;
+import io.quiesce.vxvm.volumes.Openness;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One round of a step that works on a node. Probes the node, makes the outcomes that can end the round, and records
+ * each failure. Unparseable output yields "not read" instead of an exception.
+ */
+public record NodeRound(
+        LeaveSteps steps, String step, Assignment assignment, Target node, @Nullable String whatSkipMeans) {
+
+    /** Returns a copy whose failures tell the operator what a skip means. */
+    public NodeRound skippedBy(String meaning) {
+        return new NodeRound(steps, step, assignment, node, meaning);
+    }
+
+    /** Returns a copy for another node of the same cluster. */
+    public NodeRound on(String otherNode) {
+        return new NodeRound(steps, step, assignment, new Target(node.cluster(), otherNode), whatSkipMeans);
+    }
+
+    public String rootId() {
+        return assignment.rootId();
+    }
+
+    public CommandRunner runner() {
+        return assignment.runner();
+    }
+
+    public Reading<Member> readMember() {
+        return Reading.readable(() -> new MemberLook(runner()).look(node));
+    }
+
+    public Reading<Membership> readMembership() {
+        return Reading.readable(() -> new MemberLook(runner()).membership(node));
+    }
+
+    /** VCS must be running on the node. */
+    public Reading<Vcs> readServiceGroups() {
+        return Reading.readable(() -> new MemberLook(runner()).groups(node));
+    }
+
+    public Reading<Openness> readOpenness() {
+        return Reading.readable(() -> new OpenVolumes(runner()).look(node));
+    }
+
+    /**
+     * Halts or starts an application on the node. Empty once that is done.
+     *
+     * @param beforeSending runs only if the command is needed
+     */
+    public Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
+        ApplicationChange change = steps.change(verb, application, assignment);
+        Progress progress = change.check(node);
+        if (progress.state() == State.DUE) {
+            beforeSending.run();
+            progress = change.send(node);
+        }
+        return switch (progress.state()) {
+            case DONE -> Optional.empty();
+            case DUE, PENDING -> Optional.of(steps.again(assignment));
+            case UNANSWERED -> Optional.of(disturbed(LeaveSteps.sentence(progress.problem())));
+            case FAILED -> Optional.of(failed(LeaveSteps.sentence(progress.problem())));
+        };
+    }
+
+    /** Sends a change whose end {@link #awaitEnd} can follow. */
+    public Reading<ActReceipt> send(Command change) {
+        return ActReceipt.from(steps.changes().send(assignment, node, change));
+    }
+
+    /**
+     * Waits for a change that this run has sent. Empty if it was not sent, or has ended with an exit code.
+     *
+     * @param label names the change at the beginning of a sentence
+     */
+    public Optional<Outcome> awaitEnd(Command change, String label) {
+        return steps.changes()
+                .latest(assignment, node, change)
+                .filter(sent -> sent.mayStillRun() || sent.isLost())
+                .map(sent -> sent.isLost()
+                        ? failed(label + " ended without an exit code, so its effect is unknown.")
+                        : againOrFailed(label + " has not ended."));
+    }
+
+    /** Fails with {@code ifRefused} and the program's answer, or else waits for the request to take effect. */
+    public Outcome afterRequest(Reading<ActReceipt> answer, String ifRefused, String ifOverdue) {
+        Optional<String> refusal = LeaveSteps.refusal(answer);
+        return refusal.isPresent() ? refused(ifRefused, refusal.get()) : againOrFailed(ifOverdue);
+    }
+
+    /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
+    public Outcome againOrFailed(String ifOverdue) {
+        Optional<Duration> waited = steps.overdueWait(assignment);
+        return waited.isEmpty()
+                ? steps.again(assignment)
+                : failed("%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
+    }
+
+    /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
+    public Outcome againWithin(Duration limit, String ifOverdue) {
+        return steps.timeSince(assignment.since()).compareTo(limit) < 0 ? steps.again(assignment) : failed(ifOverdue);
+    }
+
+    public Outcome refused(String text, String refusal) {
+        return failed(text + ": " + LeaveSteps.sentence(refusal));
+    }
+
+    /** Fails the step, so that the operator decides how to go on. */
+    public Outcome failed(String text) {
+        return Outcome.failed(failure(text));
+    }
+
+    public Outcome unanswered(NotRead<?> reading) {
+        return disturbed(LeaveSteps.sentence(reading.why()));
+    }
+
+    /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
+    public Outcome disturbed(String text) {
+        return Outcome.disturbed(failure(text));
+    }
+
+    public AgreedUse agreedUse() {
+        return steps.agreedUse(rootId());
+    }
+
+    private Failure failure(String text) {
+
+        Failure failure = Failure.of(step, text).onNodes(List.of(node.node()));
+        return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
+    }
+}

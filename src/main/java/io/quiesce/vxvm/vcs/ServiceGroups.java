@@ -1,0 +1,53 @@
+package io.quiesce.vxvm.vcs;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandLine;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Label;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Sends;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.ActReceipt;
+import io.quiesce.vxvm.VeritasNames;
+import io.quiesce.vxvm.VeritasPath;
+import java.time.Duration;
+
+/**
+ * Asks VCS to start, stop or move service groups. Each command is started once. {@code hagrp} returns as soon as VCS
+ * accepts the request, so the caller checks the result with {@code MemberLook}.
+ *
+ * <p>Each method throws {@link IllegalArgumentException} for an invalid group or system name.
+ */
+@Sends(value = "hagrp -offline, -online, -switch", source = "Veritas InfoScale 7, hagrp(1M)")
+public final class ServiceGroups {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+    private final CommandRunner runner;
+
+    public ServiceGroups(CommandRunner runner) {
+        this.runner = runner;
+    }
+
+    /** {@code hagrp -offline GROUP -sys SYSTEM}. */
+    public Reading<ActReceipt> offline(Target via, String group, String system) {
+        return ask(via, "offline", group, "-sys", system);
+    }
+
+    /** {@code hagrp -switch GROUP -to SYSTEM}. */
+    public Reading<ActReceipt> switchTo(Target via, String group, String system) {
+        return ask(via, "switch", group, "-to", system);
+    }
+
+    /** {@code hagrp -online GROUP -sys SYSTEM}. */
+    public Reading<ActReceipt> online(Target via, String group, String system) {
+        return ask(via, "online", group, "-sys", system);
+    }
+
+    private Reading<ActReceipt> ask(Target via, String verb, String group, String where, String system) {
+        String line =
+                CommandLine.of("hagrp", "-" + verb, VeritasNames.group(group), where, VeritasNames.system(system));
+        String id = Label.of("group-" + verb, group + " " + system);
+        return ActReceipt.by(runner, via, Command.act(id, VeritasPath.with(line), DEADLINE));
+    }
+}

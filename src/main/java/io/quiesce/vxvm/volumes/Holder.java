@@ -1,0 +1,20 @@
+package io.quiesce.vxvm.volumes;
+
+/**
+ * A process, mount or other user that keeps a shared volume open on a node.
+ *
+ * @param name identifies the holder for the operator: {@code pid 4242 (oracle, user oracle)}, a mount point, an
+ *     exported path, a checkpoint or a device. For {@link HolderKind#UNKNOWN}, a note that no holder was found.
+ */
+public record Holder(HolderKind kind, String name) {
+
+    public static Holder of(ClusterMount mount) {
+        return mount.isCheckpoint()
+                ? new Holder(HolderKind.CHECKPOINT, mount.checkpoint() + " at " + mount.point())
+                : new Holder(HolderKind.MOUNT, mount.point());
+    }
+
+    public String description() {
+        return kind == HolderKind.UNKNOWN ? kind.word() : kind.word() + " " + name;
+    }
+}

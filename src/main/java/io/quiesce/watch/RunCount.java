@@ -1,3 +1,0 @@
-package io.quiesce.watch;
-
-record RunCount(String runbook, String cluster, long number) {}

@@ -1,0 +1,200 @@
+package io.quiesce.openvstorage.shutdown;
+
+import static io.quiesce.openvstorage.node.Fixtures.at;
+import static io.quiesce.openvstorage.node.Fixtures.machine;
+import static io.quiesce.openvstorage.node.Fixtures.read;
+import static io.quiesce.openvstorage.node.Fixtures.unreachable;
+import static io.quiesce.openvstorage.node.Fixtures.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.openvstorage.arakoon.Quorum;
+import io.quiesce.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.openvstorage.node.Fixtures.SurveyBuilder;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.vms.DomainState;
+import io.quiesce.openvstorage.volumes.EdgeClient;
+import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeReport;
+import io.quiesce.openvstorage.volumes.VolumeState;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ServerFindingsTest {
+
+    private static final QuorumVerdict ALLOWED = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 2)), Set.of());
+
+    private final SurveyBuilder survey = new SurveyBuilder();
+    private boolean stopMachines = true;
+    private QuorumVerdict quorum = ALLOWED;
+
+    private List<Finding> findings(String server) {
+        return ServerFindings.of(survey.build(), at(server), stopMachines, quorum);
+    }
+
+    private List<String> blocking(String server) {
+        return findings(server).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .map(finding -> finding.subject() + ": " + finding.text())
+                .toList();
+    }
+
+    @Test
+    void letsAServerGoThatTheOthersCanDoWithout() {
+        assertThat(blocking("m1")).isEmpty();
+        assertThat(blocking("e1")).isEmpty();
+        assertThat(findings("m1"))
+                .extracting(Finding::text)
+                .contains("Without m1, more than half stay healthy in every Arakoon cluster: ovsdb 2 of 3.");
+    }
+
+    @Test
+    void keepsAMasterOnlineWithTheNumbersWhenTheQuorumNeedsIt() {
+        quorum = new QuorumVerdict.MustStayOn("Without m1, 1 of 3 would be healthy.");
+
+        assertThat(blocking("m1")).containsExactly("m1: Without m1, 1 of 3 would be healthy.");
+    }
+
+    @Test
+    void keepsAServerOnlineThatCannotBeLookedAt() {
+        survey.readings.put(at("e1"), unreachable());
+
+        assertThat(blocking("e1"))
+                .anySatisfy(text -> assertThat(text).startsWith("e1: The node could not be looked at"));
+    }
+
+    @Test
+    void asksForConsentWhenAnotherNodeIsSilent() {
+        survey.readings.put(at("e2"), unreachable());
+
+        assertThat(blocking("e1")).isEmpty();
+        assertThat(findings("e1"))
+                .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .extracting(Finding::subject)
+                .containsExactly("e2");
+    }
+
+    @Test
+    void keepsABackendNodeOnline() {
+        assertThat(blocking("b1")).anySatisfy(text -> assertThat(text).contains("backend node"));
+    }
+
+    @Test
+    void followsTheNodeAndNotTheInventoryForTheRole() {
+        survey.nodes.get("e1").role(OpenVStorage.BACKEND);
+
+        assertThat(blocking("e1")).anySatisfy(text -> assertThat(text).contains("backend node"));
+    }
+
+    @Test
+    void keepsAServerWithRunningMachinesOnlineOnlyIfNoneMayBeStopped() {
+        survey.machines("e1", machine("web01", DomainState.RUNNING), machine("old", DomainState.SHUT_OFF));
+        survey.machines("e2", machine("web02", DomainState.RUNNING));
+        assertThat(blocking("e1")).isEmpty();
+
+        stopMachines = false;
+
+        assertThat(blocking("e1"))
+                .containsExactly("e1: 1 virtual machine runs here (web01), and this run was told to stop none.");
+        assertThat(blocking("m1")).isEmpty();
+    }
+
+    @Test
+    void countsAPausedMachineAsRunning() {
+        survey.machines("e1", machine("web01", DomainState.PAUSED));
+        stopMachines = false;
+
+        assertThat(blocking("e1")).hasSize(1);
+    }
+
+    @Test
+    void keepsAServerOnlineWhoseTransactionLogsTheOthersNeed() {
+        survey.volumes("m2", withLog("v1", "vp1id-m2", "DEGRADED"));
+
+        assertThat(blocking("m1"))
+                .containsExactly("m1: Recent writes of 1 volume of other nodes have no full second copy yet: vp1/v1."
+                        + " Wait until they have.");
+        assertThat(blocking("m2")).as("its own volume goes with it").isEmpty();
+    }
+
+    @Test
+    void namesTheNodeToBringBackIfTheServerMayHaveTheOnlyCopy() {
+        survey.readings.put(at("e2"), unreachable());
+        survey.readings.put(at("b1"), unreachable());
+        survey.off.addAll(List.of(at("e2"), at("b1")));
+        survey.volumes.remove(at("e2"));
+        survey.volumes(
+                "m1",
+                volume("vp1", "v1", "", VolumeState.OWNER_DOWN),
+                volume("vp1", "v2", "vp1id-e2", VolumeState.NOT_LOCAL));
+
+        assertThat(blocking("m1"))
+                .containsExactly("m1: e2 is off, so the only copy of recent writes of 2 volumes may be on m1."
+                        + " Bring e2 back first.");
+
+        survey.off.clear();
+        assertThat(blocking("m1")).singleElement().asString().contains("e2 does not answer, so the only copy");
+    }
+
+    @Test
+    void namesTheVolumesForWhichNobodyAnswersThoughAllNodesDo() {
+        List<Volume> volumes = List.of(volume("vp1", "v1", "", VolumeState.UNREACHABLE));
+        VolumeReport report = new VolumeReport(
+                Set.of("vp1", "vp2"), volumes, List.of(), List.of(), Set.of(), Map.of("vp1/v1", "root.raw of db01"));
+        survey.volumes.put(at("m1"), read(report));
+
+        assertThat(blocking("m1"))
+                .containsExactly(
+                        "m1: Nobody answers for root.raw of db01, so the only copy of recent writes of 1 volume"
+                                + " may be on m1. Bring them back first.");
+    }
+
+    @Test
+    void asksNothingOfTheVolumesOfOthersThatAreInStep() {
+        survey.volumes("m2", withLog("v1", "vp1id-m2", "OK_SYNC"), withLog("v2", "vp1id-m2", "OK_STANDALONE"));
+
+        assertThat(blocking("m1")).isEmpty();
+    }
+
+    @Test
+    void saysHowManyVolumesNobodyCanUseMeanwhile() {
+        survey.volumes("m1", withLog("v1", "vp1id-m1", "OK_SYNC"));
+
+        assertThat(findings("m1"))
+                .extracting(Finding::text)
+                .contains(
+                        "1 volume runs on this server and stops with it. Nobody can use it until the server is back.");
+    }
+
+    @Test
+    void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
+        List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
+        List<EdgeClient> clients = List.of(new EdgeClient("vp1", "10.0.0.9", "v1"));
+        VolumeReport report = new VolumeReport(Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of());
+        survey.volumes.put(at("m1"), read(report));
+
+        assertThat(findings("m1"))
+                .extracting(Finding::text)
+                .contains(
+                        "2 volumes run on this server and stop with it. Another node may take over those that are used"
+                                + " over the network.");
+    }
+
+    private static Volume withLog(String id, String owner, String dtl) {
+        return volume("vp1", id, owner, VolumeState.PRESENT, dtl);
+    }
+
+    @Test
+    void membersThatCannotSayWhetherTheyCatchUpNeedConsent() {
+        quorum = new QuorumVerdict.Allowed(Map.of("ovsdb", new Quorum(3, 2)), Set.of("m2", "m1"));
+
+        assertThat(findings("m3"))
+                .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .extracting(Finding::text)
+                .containsExactly(
+                        "Arakoon is too old to say whether a member still catches up: m1, m2. Make sure that none was started lately.");
+    }
+}

@@ -1,0 +1,26 @@
+package io.quiesce.openvstorage.steps.flush;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LeftOnVolumesTest {
+
+    /** Quiesce was started with another inventory while the run waited for a person. */
+    @Test
+    void probeFilesMayBeLeftOnAVPoolThatLeftTheInventory() {
+        Cluster withoutVPools = new Cluster("ovs", OpenVStorage.STACK, List.of(), List.of());
+        Assignment cleanUp = new Assignment(
+                "root", "work", "step", "operator", Map.of(), 0, Instant.EPOCH, new ScriptedCommandRunner());
+
+        assertThat(LeftOnVolumes.removeProbeFilesAt("e1/vpool1", withoutVPools, cleanUp))
+                .contains("e1/vpool1: files of a probe may be left: the inventory has no vPool vpool1");
+    }
+}

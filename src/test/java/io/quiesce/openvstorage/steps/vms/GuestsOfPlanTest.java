@@ -1,0 +1,47 @@
+package io.quiesce.openvstorage.steps.vms;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.FanOut;
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.lease.PlansInMemory;
+import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.Question;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+class GuestsOfPlanTest {
+
+    @ParameterizedTest
+    @CsvSource({"askVirtualMachinesToStop, false", "runCommand, true", "beginFlush, true"})
+    void onlyASkipAtAStepForGuestsExemptsTheGuestsOfANode(String skippedStep, boolean isAsked) {
+        Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        AnsweredTask task = new AnsweredTask("run", "run", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        DecisionScope scope = new DecisionScope(skippedStep, Set.of("e1"));
+        decisions.record(new Answer(task, "olga", "skip", "", "{}", scope, Optional.empty()));
+        List<NodeToPowerOff> extras = List.of(new NodeToPowerOff("e1", "id"));
+        ShutdownPlan plan = new ShutdownPlan(
+                "ovs", "", List.of(), List.of(), List.of(), extras, List.of(), List.of(), List.of(), Map.of(),
+                List.of());
+        ScriptedCommandRunner hosts = new ScriptedCommandRunner();
+        hosts.when(".*virsh.*").losesTheLine();
+
+        new GuestsOfPlan(null, decisions, new FanOut(Runnable::run, 1))
+                .read(plan, new Assignment("run", "work", "Task_Stop", "olga", Map.of(), 0, Instant.EPOCH, hosts));
+
+        assertThat(!hosts.lines("e1").isEmpty()).isEqualTo(isAsked);
+    }
+}

@@ -1,0 +1,26 @@
+package io.quiesce.powerfailure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.Target;
+import io.quiesce.plan.Finding;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SilentBmcsTest {
+
+    private static final Finding SILENT =
+            Finding.needsConsent("n1", "No answer.").ofKind("controller");
+
+    @Test
+    void notesAreNoObstacle() {
+        assertThat(SilentBmcs.onlyObstacles("lab", List.of(SILENT, Finding.informs("n2", "A note."))))
+                .containsExactly(new Target("lab", "n1"));
+    }
+
+    @Test
+    void aPlanWithAnotherWarningIsLeftToPeople() {
+        assertThat(SilentBmcs.onlyObstacles("lab", List.of(SILENT, Finding.needsConsent("n2", "Full."))))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,50 @@
+package io.quiesce.runbooks.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.runbooks.folder.FolderRefusal;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+@ExtendWith(OutputCaptureExtension.class)
+class NotDeployedTest {
+
+    private static final FolderRefusal X =
+            FolderRefusal.ofRunbook("x", Path.of("/runbooks"), List.of("It is bad.", "It is ugly."));
+    private static final FolderRefusal Y = FolderRefusal.ofRunbook("y", Path.of("processes"), List.of("It is late."));
+
+    private final NotDeployed notDeployed = new NotDeployed();
+
+    @Test
+    void isToldOnceAsLongAsItStands(CapturedOutput log) {
+        notDeployed.replace(Door.WATCHED, List.of(X));
+        notDeployed.replace(Door.WATCHED, List.of(X));
+
+        assertThat(log.getAll())
+                .containsOnlyOnce("The runbook x in /runbooks is not deployed:")
+                .contains("It is bad.", "It is ugly.");
+    }
+
+    @Test
+    void isToldAgainWhenItComesBack(CapturedOutput log) {
+        notDeployed.replace(Door.WATCHED, List.of(X));
+        notDeployed.replace(Door.WATCHED, List.of());
+        notDeployed.replace(Door.WATCHED, List.of(X));
+
+        assertThat(log.getAll().split("The runbook x", -1)).hasSize(3);
+    }
+
+    @Test
+    void keepsRefusalsOfShippedAndWatchedFilesApart() {
+        notDeployed.replace(Door.WATCHED, List.of(X));
+        notDeployed.replace(Door.SHIPPED, List.of(Y));
+        assertThat(notDeployed.now()).containsExactly(Y, X);
+
+        notDeployed.replace(Door.WATCHED, List.of());
+        assertThat(notDeployed.now()).containsExactly(Y);
+    }
+}

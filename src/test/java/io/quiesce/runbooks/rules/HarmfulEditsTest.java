@@ -1,0 +1,97 @@
+package io.quiesce.runbooks.rules;
+
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each harmful edit of a shipped diagram is refused at the deployment, or an act stops it by itself. */
+@Tag("slow")
+class HarmfulEditsTest {
+
+    private static final String ONLY_TOLD =
+            "nothing acts behind it; what a run says at its end is told by the run itself";
+
+    /** Released runbooks have no such step. */
+    private static final String LOOKS_AFRESH = "each act looks at the hosts afresh";
+
+    private static final String LESS_IS_DONE = "less is done than was asked for, and the next look says so";
+
+    private static final String STILL_ASKED = "nothing acts behind it; the question waits until a person answers";
+
+    private static final String CAUGHT_BY_CALLER = "nothing acts behind it; the caller catches the same error";
+
+    private static final String ASKED_AGAIN = "nothing acts behind it; the next look finds the same and asks again";
+
+    private static final String NOTHING_TO_CONFIRM =
+            "SecondPerson: where nobody asked for force there is nothing to confirm";
+
+    /** Only the editor knows the needs of such a stack. The approver sees the remaining steps in the plan. */
+    private static final Pattern OF_ANY_STACK = Pattern.compile(
+            "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|shut-down-hosts|switch-on-hosts|st(op|art)-applications).*");
+
+    /** The edits that pass the rules, each with the guard that stops it or the reason why it is safe. */
+    private static final Map<String, String> STOPPED_BY = Map.ofEntries(
+            entry(
+                    "a phase taken out: open-vstorage-shutdown, power-off-nodes",
+                    "PowerOffDebts.before: no master goes off while an extra is up, and no backend node while a master is"),
+            entry("an end that escalates no more: open-vstorage-stop-server, endEvent", ONLY_TOLD),
+            entry("an end that escalates no more: ceph-open, endEvent", ONLY_TOLD),
+            entry("an end that escalates no more: ceph-return-host, endEvent", ONLY_TOLD),
+            entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
+            entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),
+            entry("a boundary event taken off: wait-until, boundaryEvent", CAUGHT_BY_CALLER),
+            entry("a boundary event taken off: run-command, boundaryEvent", CAUGHT_BY_CALLER),
+            entry(
+                    "an end that escalates no more: open-vstorage-restart, endEvent",
+                    "CompareWithBefore refuses a plan that is not approved"),
+            entry(
+                    "a boundary event taken off: prepare-leave, boundaryEvent",
+                    "nothing acts behind it; the caller catches the same escalation"),
+            entry("a condition inverted: watch-recovery, drainOutcome == 'abandon'", ONLY_TOLD),
+            entry("a condition inverted: open-vstorage-stop-server, mayBeOff", ONLY_TOLD),
+            entry("a step taken out: open-vstorage-health-check, lookAtServices", STILL_ASKED),
+            entry("a step taken out: start-rabbitmq, lookAtRabbitMq", STILL_ASKED),
+            entry("a condition inverted: open-vstorage-health-check, healthy || repairable", ASKED_AGAIN),
+            entry("a condition inverted: start-rabbitmq, rabbitRuns", ASKED_AGAIN),
+            entry("a step taken out: start-rabbitmq, forceBootRabbitMq", LESS_IS_DONE),
+            entry("a choice that leads where another one leads: start-rabbitmq, otherwise", NOTHING_TO_CONFIRM),
+            entry(
+                    "a choice that leads where another one leads: open-vstorage-health-check,"
+                            + " servicesDecision == 'restart-volumes'",
+                    "nothing acts behind it; the run ends with open issues"),
+            entry(
+                    "a choice that leads where another one leads: power-on-nodes, switchOnDecision == 'wait'",
+                    NOTHING_TO_CONFIRM),
+            entry("a step taken out: power-on-nodes, forceOffNodes", LESS_IS_DONE),
+            entry("a step taken out: stop-virtual-machines, destroyVirtualMachines", LESS_IS_DONE),
+            entry(
+                    "a step taken out: open-vstorage-restart, cleanUpRun",
+                    "nothing is left there: each step before has tidied up"),
+            entry("a step taken out: open-vstorage-restart, renewOldPlan", LOOKS_AFRESH),
+            entry("a step taken out: open-vstorage-shutdown, renewOldPlan", LOOKS_AFRESH),
+            entry("a step taken out: open-vstorage-stop-server, renewOldPlan", LOOKS_AFRESH),
+            entry("a step taken out: vxvm-clean-leave, renewOldPlan", LOOKS_AFRESH),
+            entry("a step taken out: vxvm-rejoin, renewOldPlan", LOOKS_AFRESH));
+
+    @Test
+    void areRefusedOrStoppedByAnAct() {
+        List<Edit> edits = Edit.chosen(HarmfulEdits.all()).toList();
+
+        Set<String> passed = edits.parallelStream()
+                .filter(edit -> edit.broken().isEmpty())
+                .map(Edit::toString)
+                .collect(Collectors.toCollection(TreeSet::new));
+
+        passed.removeIf(edit -> OF_ANY_STACK.matcher(edit).matches());
+        assertThat(edits).hasSizeGreaterThanOrEqualTo(80);
+        assertThat(STOPPED_BY.keySet()).containsAll(passed);
+    }
+}

@@ -1,0 +1,41 @@
+package io.quiesce.runbooks.rules.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DeploymentFaultTest {
+
+    @Test
+    void isOneIfTheSameThingIsMissedInSeveralPlaces() {
+        List<DeploymentFault> faults = DeploymentFault.behind(
+                List.of(missed("a.bpmn", "Task_1"), missed("a.bpmn", "Task_2"), missed("b.bpmn", "Task_3")));
+
+        assertThat(faults)
+                .extracting(DeploymentFault::sentence)
+                .containsExactly(
+                        "a.bpmn, Task_1, Task_2; b.bpmn, Task_3 [missing-form]: The form 'x' is not there. Add it.");
+    }
+
+    @Test
+    void areTwoIfTwoThingsAreWrongAtOneElement() {
+        Breach other = new Breach("a.bpmn", "Task_1", Rule.UNKNOWN_STEP, "There is no step named 'y'.", "Correct it.");
+
+        assertThat(DeploymentFault.behind(List.of(missed("a.bpmn", "Task_1"), other)))
+                .hasSize(2);
+    }
+
+    @Test
+    void namesOnlyTheFileIfItIsAboutAllOfIt() {
+        Breach unreadable = new Breach("a.bpmn", "", Rule.UNREADABLE_FILE, "This is no diagram.", "Save it again.");
+
+        assertThat(DeploymentFault.behind(List.of(unreadable)))
+                .extracting(DeploymentFault::sentence)
+                .containsExactly("a.bpmn [unreadable-file]: This is no diagram. Save it again.");
+    }
+
+    private static Breach missed(String file, String element) {
+        return new Breach(file, element, Rule.MISSING_FORM, "The form 'x' is not there.", "Add it.");
+    }
+}

@@ -1,6 +1,0 @@
-package io.quiesce.runs;
-
-import io.quiesce.OnPostgres;
-
-@OnPostgres
-final class OldRunsOnPostgresIT extends OldRunsIT {}

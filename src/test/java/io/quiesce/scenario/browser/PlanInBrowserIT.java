@@ -1,0 +1,61 @@
+package io.quiesce.scenario.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.hosts.DrawnScenarioIT;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.By;
+
+/** An approver sees the stored plan and the edits of a runbook in a real browser, whichever form the task has. */
+@Tag("matrix")
+class PlanInBrowserIT extends DrawnScenarioIT {
+
+    private static final String COMMAND = "echo '<b>" + "long ".repeat(150) + "</b>' > note";
+
+    @RegisterExtension
+    final RealBrowser browser = new RealBrowser();
+
+    private final OurPages pages = new OurPages(browser);
+
+    @Test
+    void thePageOfTheRunAndTasklistShowAnAddedCommandWholeAndAsText() throws IOException {
+        BpmnModelInstance edited = drawn(
+                "hosts-shutdown",
+                Map.of("ID", "hosts-shutdown", "Name", "Shut down hosts"),
+                "Call_Applications",
+                List.of(List.of("Call_Note", "Leave a note", "Run command, ask if it fails")),
+                List.of(List.of("Call_Note", "Nodes", "all"), List.of("Call_Note", "Command", COMMAND)));
+        edited.<UserTask>getModelElementById("Task_ApprovePlan").setCamundaFormRef("approve-leave");
+        deployed("hosts-shutdown", edited, 200);
+        Run run = start("hosts-shutdown", START);
+        run.awaitTask("Task_ApprovePlan");
+
+        pages.logIn(port, "operator", "lab");
+        for (String page : List.of("/runs/" + run.id(), "/runs/" + run.id() + "/plan")) {
+            pages.open(port, page);
+            seesTheEdit();
+            Axe.findsNothingSerious(browser.driver());
+        }
+        pages.open(port, "/camunda/app/tasklist/default/");
+        new Tasklist(browser.driver(), port).open("Approve plan");
+        seesTheEdit();
+        pages.sees(By.cssSelector("[data-plan-of]"), "You approve the plan above");
+
+        run.decide("operator", "Task_ApprovePlan", "reject");
+        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
+    }
+
+    private void seesTheEdit() {
+        pages.sees(By.cssSelector(".plan-steps .plan-added"), "Leave a note");
+        pages.reads(By.cssSelector(".plan-steps .plan-added pre"), COMMAND);
+        pages.sees(By.cssSelector(".plan-findings"), "The application ledger runs on db-1");
+    }
+}

@@ -1,0 +1,256 @@
+package io.quiesce.scenario.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.openqa.selenium.By;
+import org.openqa.selenium.ElementClickInterceptedException;
+import org.openqa.selenium.ElementNotInteractableException;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.remote.RemoteWebDriver;
+import org.openqa.selenium.support.ui.WebDriverWait;
+
+/**
+ * Drives Camunda Tasklist as a person does: by visible text, mouse and keys.
+ *
+ * <p>The page redraws at any time, and notices cover its buttons for a while. So each click or input looks its element
+ * up again and retries until it works.
+ */
+final class Tasklist {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** Camunda's own elements that fail axe: unnamed icons and a pale footer. They contain nothing of ours. */
+    private static final String[] OF_THE_ENGINE = {
+        "[ng-click]", "[uib-dropdown-toggle]", ".main-field", ".sort-direction", ".instance-link", "footer"
+    };
+
+    private static final By UNCLAIM = By.cssSelector("button.unclaim");
+
+    private final RemoteWebDriver driver;
+    private final String url;
+    private final WebDriverWait wait;
+
+    Tasklist(RemoteWebDriver driver, int port) {
+        this.driver = driver;
+        this.url = "http://127.0.0.1:" + port + "/camunda/app/tasklist/";
+        this.wait = new WebDriverWait(driver, PATIENCE, Duration.ofMillis(200));
+        wait.ignoreAll(List.of(
+                NoSuchElementException.class,
+                StaleElementReferenceException.class,
+                ElementClickInterceptedException.class,
+                ElementNotInteractableException.class));
+    }
+
+    void logIn(String person, String password) {
+        driver.get(url);
+        // the name comes last: Tasklist moves the focus there soon after its start, even in the middle of a password
+        type(By.cssSelector("input[ng-model='password']"), password);
+        type(By.cssSelector("input[ng-model='username']"), person);
+        click(By.cssSelector("form button[type='submit']"));
+        see(startProcess());
+    }
+
+    void logOut() {
+        click(By.cssSelector("li.account > a"));
+        click(text("a", "Log out"));
+        see(By.cssSelector("input[ng-model='username']"));
+    }
+
+    /** Opens the start form of a runbook by the link that the front page has for a cluster. */
+    void openStartForm(String runbook, String cluster) {
+        openStartForm(runbook + "&cluster=" + cluster);
+        see(By.xpath(fieldXpath("Cluster") + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + cluster
+                + "']"));
+    }
+
+    /** Opens the start form of a runbook without choosing anything in it. */
+    void openStartForm(String runbook) {
+        // changing only the URL fragment would not reload the page
+        driver.get("about:blank");
+        driver.get(url + "default/#/?processStart=" + runbook);
+    }
+
+    /** Sends the start form off, which leads to the page of the run. */
+    void start() {
+        click(text("button", "Start"));
+        awaitRunPage();
+    }
+
+    private void awaitRunPage() {
+        wait.until(page -> driver.getCurrentUrl().matches(".*/runs/[0-9a-f-]{36}"));
+    }
+
+    private void comeBack() {
+        if (!driver.getCurrentUrl().startsWith(url)) {
+            driver.get(url);
+        }
+    }
+
+    /** Chooses from a list of the open form. */
+    void select(String label, String option) {
+        click(By.xpath(fieldXpath(label) + "//*[contains(@class,'fjs-select-display')]"));
+        click(By.xpath("//*[contains(@class,'fjs-dropdownlist-item')][normalize-space()='" + option + "']"));
+        see(By.xpath(
+                fieldXpath(label) + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + option + "']"));
+    }
+
+    /** Fills a text field of the open form. */
+    void fill(String label, String text) {
+        type(By.xpath(fieldXpath(label) + "//*[self::textarea or self::input]"), text);
+    }
+
+    /** Waits for a task in the list, and answers it with the button of this name. */
+    void answer(String task, String choice) {
+        comeBack();
+        click(card(task));
+        see(By.xpath("//h2[normalize-space()='" + task + "']"));
+        click(text("a", "Answer"));
+        click(By.xpath("//*[contains(@class,'ask-all')]//button[normalize-space()='" + choice + "']"));
+    }
+
+    /** Waits until the browser has left for another page. */
+    void awaitPage(String path) {
+        wait.until(page -> driver.getCurrentUrl().endsWith(path));
+    }
+
+    /** Waits for a task in the list, opens its form and claims it. */
+    void open(String task) {
+        comeBack();
+        click(card(task));
+        see(By.xpath("//h2[normalize-space()='" + task + "']"));
+        click(text("a", "Form"));
+        see(By.cssSelector(".task-details .fjs-form, [cam-tasklist-task] .fjs-form"));
+        click(text("button", "Claim"));
+        // the choices are disabled until the claim has succeeded
+        wait.until(page -> page.findElement(By.cssSelector(".fjs-form input[type='radio']"))
+                .isEnabled());
+    }
+
+    /** Opens one of our tabs of a task and checks it with axe, except for Camunda's own elements. */
+    void isForEverybody(String task, String tab) {
+        click(card(task));
+        click(text("a", tab));
+        see(By.cssSelector(".q-run section"));
+        Axe.findsNothingSerious(driver, OF_THE_ENGINE);
+    }
+
+    /** Opens a task that another person has claimed, and claims it instead. */
+    void takeOver(String task, String holder) {
+        click(card(task));
+        see(By.xpath("//*[contains(@class,'assignee')]//*[normalize-space()='" + holder + "']"));
+        click(By.className("reset-assignee"));
+        click(text("button", "Claim"));
+        see(UNCLAIM);
+    }
+
+    /** Unclaims the open task. */
+    void giveBack() {
+        click(UNCLAIM);
+        see(text("button", "Claim"));
+    }
+
+    /** Asserts that Camunda's banner is present but hidden. A new version may change its class name or text. */
+    void showsNoAdvertisement() {
+        WebElement hidden = wait.until(page -> page.findElement(By.className("ce-eol-banner")));
+        assertThat(hidden.getDomProperty("textContent")).contains("Camunda 8");
+        assertThat(hidden.isDisplayed()).isFalse();
+        assertThat(driver.findElement(By.tagName("body")).getText()).doesNotContain("Camunda 8");
+    }
+
+    void toRuns() {
+        comeBack();
+        click(text("a", "Runs"));
+    }
+
+    /** Chooses the answer whose label starts with this text. */
+    void choose(String beginning) {
+        By choice = By.xpath("//label[starts-with(normalize-space(),'" + beginning + "')]/input[@type='radio']");
+        click(choice);
+        wait.until(page -> page.findElement(choice).isSelected());
+    }
+
+    /** Waits until Tasklist has polled the open task, which it does every ten seconds. */
+    void awaitLook() {
+        driver.executeScript("performance.clearResourceTimings()");
+        wait.until(page -> driver.executeScript("return performance.getEntriesByType('resource')"
+                + ".some(one => /\\/task\\/(?!count)[^/?]+(\\?|$)/.test(one.name))"));
+    }
+
+    /** Answers the open task, which leads to the page of the run. */
+    void complete() {
+        send();
+        awaitRunPage();
+    }
+
+    /** Submits the open task without checking the result. */
+    void send() {
+        click(text("button", "Complete"));
+    }
+
+    /** Returns the page's error message. */
+    String notice() {
+        return see(By.cssSelector(".alert-danger:not(.ng-hide)")).getText();
+    }
+
+    void waitUntilGone(String task) {
+        awaitGone(card(task));
+    }
+
+    /** Returns the text of the open task's form. */
+    String shown() {
+        return see(By.cssSelector(".fjs-form")).getText();
+    }
+
+    private static By startProcess() {
+        return By.cssSelector(".start-process-action a");
+    }
+
+    private static By card(String task) {
+        return By.xpath("//ol[contains(@class,'tasks-list')]//h4/a[normalize-space()='" + task + "']");
+    }
+
+    private static By text(String element, String text) {
+        return By.xpath("//" + element + "[normalize-space()='" + text + "']");
+    }
+
+    private static String fieldXpath(String label) {
+        return "//div[contains(@class,'fjs-form-field')][label[starts-with(normalize-space(),'" + label + "')]]";
+    }
+
+    private WebElement see(By what) {
+        return wait.until(page -> {
+            WebElement element = page.findElement(what);
+            return element.isDisplayed() ? element : null;
+        });
+    }
+
+    private void awaitGone(By what) {
+        wait.until(page -> page.findElements(what).isEmpty());
+    }
+
+    private void click(By what) {
+        wait.until(page -> {
+            WebElement element = page.findElement(what);
+            if (!element.isEnabled()) {
+                return false;
+            }
+            // scrolls the element into view, clear of the bars at the top and the bottom
+            driver.executeScript("arguments[0].scrollIntoView({block: 'center'})", element);
+            element.click();
+            return true;
+        });
+    }
+
+    private void type(By field, String text) {
+        wait.until(page -> {
+            WebElement element = page.findElement(field);
+            element.clear();
+            element.sendKeys(text);
+            return text.equals(element.getDomProperty("value"));
+        });
+    }
+}

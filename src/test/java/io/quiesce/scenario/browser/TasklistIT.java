@@ -1,0 +1,150 @@
+package io.quiesce.scenario.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Wire;
+import io.quiesce.Wire.Trouble;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.LabHosts.Effect;
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ScenarioIT;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.openqa.selenium.By;
+
+/** An operator stops a server with nothing but a browser, and an auditor watches in another. */
+class TasklistIT extends ScenarioIT {
+
+    private static final String FROZEN = "frozen-flush";
+
+    @RegisterExtension
+    final RealBrowser browser = new RealBrowser();
+
+    @RegisterExtension
+    final RealBrowser auditor = new RealBrowser("-auditor");
+
+    private final OurPages pages = new OurPages(auditor);
+
+    @Test
+    void anAuditorWatchesLiveWhileAnOperatorStopsAServer() throws IOException {
+        hosts.fault("ovs-e1", FROZEN, Map.of());
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
+        tasklist.logIn("operator", "lab");
+        tasklist.openStartForm("open-vstorage-stop-server", "ovs-lab");
+        tasklist.select("Server", "ovs-e1");
+        // Markdown and HTML in a reason must be shown as typed
+        tasklist.fill("Reason", "A new *fan* <b>today</b>");
+        tasklist.start();
+        Run run = onlyRun();
+
+        try (Wire wire = new Wire(port)) {
+            pages.logIn(wire.port(), "auditor", "lab");
+            pages.open(wire.port(), "/runs/" + run.id());
+            pages.sees(By.id("questions"), "Approve");
+            seesAllCommands(run);
+            // a reload of the page would lose this mark
+            auditor.driver().executeScript("window.sameAsBefore = true");
+            pages.seesNoError();
+
+            tasklist.open("Approve plan");
+            assertThat(tasklist.shown()).contains("A new *fan* <b>today</b>", "ovs-e1", "web01", "files01");
+            tasklist.choose("Approve");
+            tasklist.complete();
+            pages.sees(By.id("decisions"), "approve at Approve plan, by operator");
+            pages.sees(By.id("times"), "Stop virtual machines");
+
+            tasklist.open("Decide on long flush");
+            assertThat(tasklist.shown())
+                    .contains("volumes are not yet in the backend", "no volume has finished", "web01-root.raw of web01")
+                    .containsPattern("vpool[12]/[0-9a-f-]{36}");
+            assertThat(hosts.off()).as("nobody has decided").isEmpty();
+            wire.meets(Trouble.CUT);
+            pages.sees(By.id("trouble"), "What is shown may be out of date");
+            hosts.mend("ovs-e1", FROZEN);
+            tasklist.waitUntilGone("Decide on long flush");
+            wire.mend();
+
+            assertThat(run.end()).isEqualTo("End_ServerIsOff");
+            pages.sees(By.id("state"), "Server is off");
+            pages.waitUntil(page -> !page.findElement(By.id("trouble")).isDisplayed());
+        }
+        assertThat(auditor.driver().executeScript("return window.sameAsBefore")).isEqualTo(true);
+        assertThat(pages.text(By.id("diagram-title"))).isEqualTo("The path it took");
+        // the page has missed no command
+        pages.reads(By.id("command-count"), Long.toString(commands(run)));
+        assertThat(auditor.driver().findElements(By.cssSelector(".q-grid tbody tr")))
+                .as("one row for each node")
+                .hasSize(7);
+        assertThat(auditor.driver().findElements(By.cssSelector(".q-span-on"))).isEmpty();
+        assertOnlyTheServerIsOff();
+        tasklist.logOut();
+    }
+
+    private Run onlyRun() {
+        JsonNode runs = new Desk(port, "admin")
+                .get("/engine-rest/process-instance?rootProcessInstances=true")
+                .body();
+        assertThat(runs).hasSize(1);
+        return new Run(port, runs.at("/0/id").asText(), "ovs-lab/ovs-e1");
+    }
+
+    /** A page that is opened late shows only the newest commands at first: "20 of 33". */
+    private void seesAllCommands(Run run) {
+        String sent = Long.toString(commands(run));
+        pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(sent));
+        if (auditor.driver().findElement(By.id("older")).isDisplayed()) {
+            auditor.driver().findElement(By.id("older")).click();
+        }
+        pages.reads(By.id("command-count"), sent);
+    }
+
+    private void assertOnlyTheServerIsOff() {
+        assertThat(hosts.off()).containsExactly("ovs-e1");
+        assertThat(hosts.effects("shutdown requested")).hasSize(1);
+        assertThat(hosts.effects("vm stopped"))
+                .extracting(Effect::object)
+                .containsExactlyInAnyOrder("web01", "files01");
+        assertThat(hosts.effects("snapshot made")).hasSize(3).allSatisfy(effect -> assertThat(effect.node())
+                .isEqualTo("ovs-e1"));
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+        assertThat(leases()).isZero();
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void aQuestionIsAnsweredByOneClickAndLeadsToItsRun() {
+        Run run = start(SHUTDOWN);
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
+        tasklist.logIn("operator", "lab");
+
+        tasklist.answer("Approve plan", "Approve");
+
+        tasklist.awaitPage("/runs/" + run.id());
+        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void tasklistSaysThatALateAnswerDoesNotCount() {
+        Run run = start(SHUTDOWN);
+        Tasklist tasklist = new Tasklist(browser.driver(), port);
+        tasklist.logIn("operator", "lab");
+        tasklist.open("Approve plan");
+        tasklist.choose("Approve");
+        tasklist.awaitLook();
+
+        run.decide("approver", "Task_ApprovePlan", "reject");
+        tasklist.send();
+
+        assertThat(tasklist.notice())
+                .contains("The task 'Approve plan' is over: it has been answered already. This answer does not count.");
+        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
+        tasklist.logOut();
+    }
+}

@@ -1,0 +1,113 @@
+package io.quiesce.scenario.engines;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The database and lab state that an earlier release left behind. Files that a lab recreates are left out: programs,
+ * keys, ports, and the large, empty volumes.
+ */
+public final class LeftBehind {
+
+    /** The archive of commit 156406e. */
+    public static final String FORMAT_1 = "/previous-release/left-behind.zip";
+
+    /** The archive of commit 5995c45a. */
+    static final String FORMAT_2 = "/previous-release/left-behind-2.zip";
+
+    static final String DATABASE = "db.mv.db";
+
+    private static final Set<String> MADE_ANEW = Set.of("bin", "node.json", ".lock", "vpools");
+
+    private LeftBehind() {}
+
+    /** Archives the directory of a lab and an engine. Both must have stopped. */
+    static void keep(Path directory, Path zip) throws IOException {
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            out.setLevel(9);
+            add(out, directory, directory.resolve(DATABASE));
+            for (Path cluster : clusters(directory)) {
+                add(out, directory, cluster);
+            }
+        }
+    }
+
+    /**
+     * Restores the archive into a directory in which the current lab was started once and stopped. The state of its
+     * hosts is removed first, including files that the archive does not have.
+     */
+    public static void putInto(Path directory, String archive) throws IOException {
+        for (Path cluster : clusters(directory)) {
+            remove(cluster);
+        }
+        try (InputStream resource = LeftBehind.class.getResourceAsStream(archive);
+                ZipInputStream in = new ZipInputStream(resource)) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                Path file = directory.resolve(entry.getName());
+                if (entry.isDirectory()) {
+                    Files.createDirectories(file);
+                } else {
+                    Files.createDirectories(file.getParent());
+                    try (OutputStream out = Files.newOutputStream(file)) {
+                        in.transferTo(out);
+                    }
+                }
+            }
+        }
+    }
+
+    private static List<Path> clusters(Path directory) throws IOException {
+        try (Stream<Path> all = Files.list(directory.resolve("lab"))) {
+            return all.filter(each -> Files.exists(each.resolve("cluster.json")))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static List<Path> children(Path path) {
+        try (Stream<Path> all = Files.list(path)) {
+            return all.filter(each -> !MADE_ANEW.contains(each.getFileName().toString()))
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void add(ZipOutputStream out, Path root, Path path) throws IOException {
+        String name = root.relativize(path).toString();
+        if (Files.isDirectory(path)) {
+            out.putNextEntry(new ZipEntry(name + "/"));
+            for (Path child : children(path)) {
+                add(out, root, child);
+            }
+        } else if (Files.isRegularFile(path)) {
+            out.putNextEntry(new ZipEntry(name));
+            Files.copy(path, out);
+        }
+    }
+
+    private static void remove(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            for (Path child : children(path)) {
+                remove(child);
+            }
+            try (Stream<Path> left = Files.list(path)) {
+                if (left.findAny().isPresent()) {
+                    return;
+                }
+            }
+        }
+        Files.delete(path);
+    }
+}

@@ -1,0 +1,57 @@
+package io.quiesce.scenario.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ScenarioIT;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Scenarios on the cluster of Ceph that the lab pretends. */
+abstract class CephScenarioIT extends ScenarioIT {
+
+    static final Map<String, Object> WHOLE = Map.of("cluster", "ceph-lab", "reason", "power work");
+
+    /** All but the client. */
+    static final List<String> CEPH = List.of("ce-1", "ce-2", "ce-3", "ce-4");
+
+    @Override
+    public String cluster() {
+        return "ceph-lab";
+    }
+
+    static Map<String, Object> of(String node) {
+        return Run.with(WHOLE, "node", node);
+    }
+
+    Run approved(String runbook, Map<String, Object> values) {
+        Run run = start(runbook, values);
+        run.approve();
+        return run;
+    }
+
+    void assertEnd(Run run, String end) {
+        assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo(end);
+        assertThat(leases()).isZero();
+    }
+
+    /** Waits until the long-wait question names {@code what}. An earlier one may have named something else. */
+    void awaitLeft(Run run, String what) {
+        await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> assertThat(
+                        run.shown("Task_DecideLongWait", "drain").toString())
+                .contains(what));
+    }
+
+    List<String> happened(String effect) {
+        return hosts.objectsOf(effect);
+    }
+
+    void assertWhole() {
+        assertThat(hosts.off()).isEmpty();
+        assertThat(byHand("ce-2", "ceph health; ceph pg stat")).startsWith("HEALTH_OK\n33 pgs: 33 active+clean;");
+        await().atMost(Duration.ofSeconds(20))
+                .until(() -> byHand("ce-2", "rbd status vms/ledger").contains("watcher=10.79.0.15"));
+    }
+}

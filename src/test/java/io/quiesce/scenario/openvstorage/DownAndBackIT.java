@@ -1,0 +1,218 @@
+package io.quiesce.scenario.openvstorage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.scenario.LabHosts.Effect;
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.browser.Axe;
+import io.quiesce.scenario.browser.OurPages;
+import io.quiesce.scenario.browser.RealBrowser;
+import io.quiesce.scenario.browser.SharedRunIT;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
+
+/** Shuts an environment down and restarts it, then checks the effects on the hosts and the run pages. */
+class DownAndBackIT extends SharedRunIT {
+
+    @RegisterExtension
+    final RealBrowser browser = new RealBrowser();
+
+    private final OurPages pages = new OurPages(browser);
+
+    @TempDir
+    Path directory;
+
+    private Run shutdown;
+    private Run restart;
+    private List<String> offAfterTheShutdown;
+
+    @Override
+    public String cluster() {
+        return "ovs-lab-systemd";
+    }
+
+    @Override
+    public void happens() {
+        jdbc.sql("delete from shutdown_record").update();
+        shutdown = start(
+                "open-vstorage-shutdown", Map.of("cluster", cluster(), "reason", "power work in the server room"));
+        shutdown.approve();
+        assertThat(shutdown.end()).isEqualTo("End_EnvironmentIsOff");
+        offAfterTheShutdown = hosts.off();
+        restart = shutdown.next("open-vstorage-restart");
+        restart.approve();
+        assertThat(restart.end()).isEqualTo("End_EnvironmentIsBack");
+    }
+
+    private List<String> objects(String effect) {
+        return hosts.sortedNodesAndObjectsOf(effect);
+    }
+
+    @Test
+    void theMastersGoOffAfterTheExtraAndTheBackendStaysOn() {
+        List<String> off = hosts.effects("node off").stream().map(Effect::node).toList();
+
+        assertThat(off).hasSize(4).startsWith("os-e1").contains("os-m1", "os-m2", "os-m3");
+        assertThat(offAfterTheShutdown).containsExactly("os-e1", "os-m1", "os-m2", "os-m3");
+    }
+
+    @Test
+    void theOrderIsMachinesThenFlushThenPower() {
+        Effect lastStop = last("vm stopped");
+        Effect lastDeletion = last("snapshot deleted");
+
+        assertThat(lastStop.time())
+                .isBefore(hosts.effects("snapshot made").get(0).time());
+        assertThat(lastDeletion.time())
+                .isBefore(hosts.effects("shutdown requested").get(0).time());
+        assertThat(hosts.effects("snapshot made")).as("one of each volume").hasSize(5);
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+    }
+
+    private Effect last(String effect) {
+        List<Effect> all = hosts.effects(effect);
+        return all.get(all.size() - 1);
+    }
+
+    @Test
+    void eachActIsDoneOnce() {
+        assertThat(hosts.effects())
+                .filteredOn(effect -> !effect.effect().startsWith("service"))
+                .extracting(effect -> effect.node() + " " + effect.effect() + " " + effect.object())
+                .doesNotHaveDuplicates();
+        assertThat(hosts.effects("vm destroyed")).isEmpty();
+    }
+
+    @Test
+    void allIsAsItWasBefore() {
+        assertThat(restart.variable("comparison")).startsWith("Nothing differs");
+        assertThat(hosts.off()).isEmpty();
+        assertThat(objects("vm started"))
+                .containsExactly("os-e1 wiki01", "os-m2 ldap01")
+                .isEqualTo(objects("vm stopped"));
+        assertThat(hosts.effects("broker gave up")).isEmpty();
+        assertThat(leases()).isZero();
+    }
+
+    @Test
+    void anAuditorFindsTheRunAndTheCommandAndFilesTheRecord() throws IOException {
+        pages.logIn(port, "auditor", "lab");
+
+        pages.open(port, "/runs?cluster=ovs-lab-systemd&text=power%20server%20room");
+        browser.driver()
+                .findElement(By.cssSelector("a[href$='/runs/" + shutdown.id() + "']"))
+                .click();
+        pages.sees(By.id("state"), "Environment is off");
+        pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
+        pages.reads(By.id("command-count"), "4");
+        List<String> nodes = browser.driver().findElements(By.cssSelector("#commands .q-node")).stream()
+                .map(WebElement::getText)
+                .toList();
+        assertThat(nodes).containsExactlyInAnyOrder("os-e1", "os-m1", "os-m2", "os-m3");
+        pages.see(By.cssSelector(".q-grid tbody tr:nth-child(3) .q-cell")).click();
+        assertThat(pages.see(By.cssSelector("#command-search [name=node]")).getDomProperty("value"))
+                .isEqualTo(pages.text(By.cssSelector(".q-grid tbody tr:nth-child(3) th")));
+        // the details are filled before they are unfolded, so that they get printed
+        pages.waitUntil(page -> !page.findElements(By.cssSelector("#decisions .q-more[data-filled]"))
+                .isEmpty());
+        pages.see(By.cssSelector("#decisions details summary")).click();
+        pages.sees(By.cssSelector("#decisions .q-shown"), "power work in the server room");
+        seesTheInputOfALookAtTheFlush(pages.see(By.id("command-search")));
+        pages.seesNoError();
+        Axe.findsNothingSerious(browser.driver());
+
+        pages.openRecord(port, shutdown, directory);
+        pages.sees(By.id("state"), "Environment is off");
+        pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
+        // if the flush ends before the first sample, the page shows no drain
+        pages.waitUntil(page ->
+                pages.text(By.id("drain-section")).matches("(?s).*(volumes? \\(|There was nothing to wait for \\().*"));
+        pages.waitUntil(page -> page.findElements(By.cssSelector(".q-canvas .djs-connection.q-taken"))
+                        .size()
+                > 5);
+        pages.see(By.cssSelector(".q-zoom button[aria-label='Show the whole diagram']"))
+                .click();
+        pages.see(By.cssSelector("[data-element-id=Call_FlushVolumes]")).click();
+        pages.reads(By.cssSelector(".q-tabs [aria-selected=true]"), "Flush volumes");
+        pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
+        pages.reads(By.id("command-count"), "4");
+        seesTheInputOfALookAtTheFlush(pages.see(By.id("command-search")));
+        pages.seesNoError();
+        Axe.findsNothingSerious(browser.driver());
+        pages.printsOnPaper(commands(shutdown));
+        pages.seesNoError();
+    }
+
+    /** The page keeps its rows when it repeats a search, but only if it holds more than 100. */
+    @Test
+    void aSearchThatIsTypedAgainShowsOnlyItsMatches() {
+        assertThat(commands(restart)).isGreaterThan(100);
+        pages.logIn(port, "auditor", "lab");
+        pages.open(port, "/runs/" + restart.id());
+        WebElement text = pages.see(By.cssSelector("#command-search [name=text]"));
+        text.sendKeys("no such command");
+        pages.reads(By.id("command-count"), "0");
+        text.sendKeys(Keys.BACK_SPACE.toString().repeat("no such command".length()));
+        while (!pages.text(By.id("command-count")).equals(Long.toString(commands(restart)))) {
+            loadOlderCommands();
+        }
+
+        text.sendKeys("no such command");
+
+        pages.reads(By.id("command-count"), "0");
+    }
+
+    private void loadOlderCommands() {
+        WebElement older = pages.see(By.id("older"));
+        String before = pages.text(By.id("command-count"));
+        older.click();
+        pages.waitUntil(page -> !pages.text(By.id("command-count")).equals(before));
+    }
+
+    private void seesTheInputOfALookAtTheFlush(WebElement search) {
+        browser.driver().executeScript("arguments[0].reset()", search);
+        pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("python2.7 - poll");
+        pages.sees(By.cssSelector("#commands .q-line"), "python2.7 - poll");
+        pages.see(By.cssSelector("#commands summary")).click();
+        pages.sees(By.cssSelector("#commands .q-more summary"), "Input, ");
+        pages.see(By.cssSelector("#commands .q-more summary")).click();
+        pages.sees(By.cssSelector("#commands .q-in"), "# What Quiesce asks of the volumedrivers of one node.");
+    }
+
+    @Test
+    void everythingCanBeDoneByKeysAndOnASmallScreen() {
+        pages.logIn(port, "auditor", "lab");
+        pages.onASmallScreen();
+
+        for (String page : List.of("/", "/runs", "/runs/" + shutdown.id())) {
+            pages.open(port, page);
+            pages.sees(By.tagName("main"), cluster());
+            pages.fitOnASmallScreen();
+            Axe.findsNothingSerious(browser.driver());
+        }
+        pages.waitUntil(page ->
+                page.findElements(By.cssSelector(".q-canvas .djs-shape")).size() > 5);
+        pages.focus(By.cssSelector(".q-tabs [aria-selected=true]"));
+        pages.press(Keys.ARROW_RIGHT);
+        assertThat(pages.focused().getDomAttribute("aria-selected")).isEqualTo("true");
+        assertThat(pages.focused().getText()).isEqualTo("Stop virtual machines");
+        pages.focus(By.cssSelector("#commands summary"));
+        pages.press(Keys.ENTER);
+        assertThat(browser.driver()
+                        .findElement(By.cssSelector("#commands details"))
+                        .getDomAttribute("open"))
+                .isNotNull();
+        pages.focus(By.cssSelector("#command-search [name=how]"));
+        pages.press(Keys.TAB);
+        assertThat(pages.focused().getTagName()).isEqualTo("summary");
+        pages.seesNoError();
+    }
+}

@@ -1,0 +1,54 @@
+package io.quiesce.scenario.openvstorage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ScenarioIT;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Two people give up the flush of some volumes. No node goes off at the expense of another volume. */
+@Tag("matrix")
+class ForceLimitsIT extends ScenarioIT {
+
+    private Run askedToConfirm() {
+        hosts.fault("ovs-e1", "frozen-flush", Map.of());
+        Run run = startAndApprove();
+        run.decide("operator", "Task_DecideLongFlush", "proceed");
+        run.awaitTask("Task_ConfirmForce");
+        return run;
+    }
+
+    @Test
+    void aSnapshotThatBeginsElsewhereBeforeTheConfirmationIsAskedAbout() {
+        Run run = askedToConfirm();
+
+        hosts.fault("ovs-m2", "previous-snapshot-pending", Map.of("seconds", 20_000));
+        hosts.fault("ovs-m2", "frozen-flush", Map.of());
+        run.decide("approver", "Task_ConfirmForce", "confirm");
+
+        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
+                .contains("A new snapshot is on its way to the backend");
+        assertThat(hosts.off()).isEmpty();
+    }
+
+    @Test
+    void anUnflushedVolumeThatTheConsentLacksLeadsBackToTheFlush() {
+        Run run = askedToConfirm();
+        // as after an answer before the first sample, which the lab is too quick for
+        jdbc.sql("update decision set objects = '[]' where root_id = ? and choice = 'proceed'")
+                .param(run.id())
+                .update();
+        run.decide("approver", "Task_ConfirmForce", "confirm");
+
+        run.resolveFailure("not on the confirmed list", "retry");
+        assertThat(hosts.off()).isEmpty();
+        run.decide("operator", "Task_DecideLongFlush", "proceed");
+        run.decide("approver", "Task_ConfirmForce", "confirm");
+
+        await().atMost(Duration.ofMinutes(2)).until(() -> hosts.off().contains("ovs-e1"));
+    }
+}

@@ -1,0 +1,169 @@
+package io.quiesce.scenario.vxvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Json;
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.Target;
+import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ScenarioIT;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+
+/** Scenarios on the clusters of VxVM that the lab pretends. */
+public abstract class VxScenarioIT extends ScenarioIT {
+
+    public static final String LEAVE = "vxvm-clean-leave";
+    static final String REJOIN = "vxvm-rejoin";
+    static final String ASSESS = "vxvm-assess-recovery";
+
+    @Override
+    public String cluster() {
+        return "vx-lab";
+    }
+
+    public Map<String, Object> of(String node) {
+        return Map.of("cluster", cluster(), "node", node, "reason", "a new memory module");
+    }
+
+    /** A leave whose plan a person has approved. */
+    public Run leaving(String node) {
+        return leaving(node, Map.of());
+    }
+
+    Run leaving(String node, Map<String, Object> settings) {
+        Map<String, Object> values = new TreeMap<>(of(node));
+        values.putAll(settings);
+        Run run = start(LEAVE, values);
+        run.approve();
+        return run;
+    }
+
+    Run rejoining(String node) {
+        Run run = start(REJOIN, of(node));
+        run.approve();
+        return run;
+    }
+
+    /** Returns the object of each occurrence of this effect, oldest first. */
+    List<String> happened(String effect) {
+        return hosts.objectsOf(effect);
+    }
+
+    /** Counts the command lines with these words that the nodes received. */
+    long sent(String words) {
+        return hosts.nodes().stream()
+                .flatMap(node -> hosts.journal(node).stream())
+                .filter(line -> line.contains(words))
+                .count();
+    }
+
+    public void awaitEffect(String effect) {
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> !hosts.effects(effect).isEmpty());
+    }
+
+    /** Returns the remaining work in the last sample of a drain, or "" before the first sample. */
+    String lastSample(Run run, String drain) {
+        return jdbc
+                .sql("select rest from sample where root_id = ? and drain = ? order by no desc")
+                .param(run.id())
+                .param(drain)
+                .query(String.class)
+                .list()
+                .stream()
+                .findFirst()
+                .orElse("");
+    }
+
+    void awaitSample(Run run, String drain, String words) {
+        await().atMost(Duration.ofSeconds(120))
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> {
+                    assertThat(run.ended())
+                            .as("the run ended, %s", run.outcome())
+                            .isFalse();
+                    return lastSample(run, drain).contains(words);
+                });
+    }
+
+    /** Waits until the task shows the holder of a volume. A short limit can expire before the first sample. */
+    static void awaitHolder(Run leave, String holder) {
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
+                        leave.shown("Task_DecideLongDrain", "drain").toString())
+                .contains(holder));
+    }
+
+    /** Decides that the node leaves although a program that the task shows uses a volume. */
+    static void goOnAnyway(Run leave, String holder) {
+        awaitHolder(leave, holder);
+        leave.decide("operator", "Task_DecideLongDrain", "offline-anyway");
+    }
+
+    void awaitNote(Run run, String words) {
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(100))
+                .until(() -> notes(run).stream().anyMatch(note -> note.contains(words)));
+    }
+
+    /** The leave of one node began once and was never asked for a second time. */
+    void assertAskedOnce(String node) {
+        assertThat(happened("leave begun")).containsExactly(node);
+        assertThat(hosts.effects("leave asked again")).isEmpty();
+        assertThat(happened("offline asked again")).doesNotContain("cvm");
+    }
+
+    /** Asserts that no leave command was sent and no leave happened. */
+    void assertNobodyWasAskedToLeave() {
+        assertThat(sent("stopnode")).isZero();
+        assertThat(sent("-offline cvm")).isZero();
+        assertThat(hosts.effects("leave begun")).isEmpty();
+        assertThat(hosts.effects("left cluster")).isEmpty();
+    }
+
+    void assertEnd(Run run, String end) {
+        assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo(end);
+        assertThat(leases()).isZero();
+    }
+
+    /** Whether a node can be logged in to, such as one that boots. */
+    boolean answers(String node) {
+        return runOn(node, "true") instanceof Exited;
+    }
+
+    private CommandResult runOn(String node, String line) {
+        return wire.run(
+                new Target(cluster(), node),
+                Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30)));
+    }
+
+    /** Cuts a member's power, and waits until the others begin to resynchronise its open volumes. */
+    void crash(String node) {
+        hosts.power(node, "off");
+        awaitEffect("left cluster uncleanly");
+        awaitEffect("resync begun");
+    }
+
+    /** Returns the samples of a drain in order, each as a list of rows. */
+    List<JsonNode> samples(Run run, String drain) {
+        return jdbc.sql("select rest from sample where root_id = ? and drain = ? order by no")
+                .params(run.id(), drain)
+                .query((row, index) -> Json.readTree("a sample", row.getString("rest")))
+                .list();
+    }
+
+    void awaitUntil(Callable<Boolean> condition) {
+        await().atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(200))
+                .until(condition);
+    }
+}

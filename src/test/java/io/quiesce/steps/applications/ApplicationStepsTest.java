@@ -1,0 +1,205 @@
+package io.quiesce.steps.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.Output;
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.command.ScriptedCommandRunner.Asked;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.steps.StepTries;
+import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.steps.support.HaltedApplication;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The cluster has the nodes p1 and p2, and the applications db and web. The default timeout is five minutes. */
+class ApplicationStepsTest {
+
+    private static final Duration NOW = Duration.ZERO;
+    private static final Duration OVERDUE = Duration.ofMinutes(6);
+    private static final CommandResult KILLED = new ConnectionLost("killed", Output.EMPTY, Output.EMPTY, true);
+    private static final Outcome DONE = Outcome.done(Map.of("hostsLeftOut", false));
+
+    private final ApprovedRun run = new ApprovedRun();
+    private final ScriptedCommandRunner hosts = run.hosts;
+    private final StepTries tries = new StepTries(ApprovedRun.ID, hosts);
+
+    @BeforeEach
+    void nothingRuns() {
+        hosts.when(".* running").exits(1, "", "");
+    }
+
+    private ApplicationRounds rounds(Duration later) {
+        return new ApplicationRounds(tries.changes(later), run.settings, run.fanOut, StepTries.clock(later));
+    }
+
+    private HaltApplications haltStep(Duration later) {
+        return new HaltApplications(run.plans, run.nodes, run.records, rounds(later));
+    }
+
+    private Outcome halt(String attempt, Duration later) {
+        return haltStep(later).run(tries.assignment(attempt));
+    }
+
+    private Outcome start(String attempt, Duration later) {
+        return new StartApplications(run.plans, run.nodes, run.records, rounds(later)).run(tries.assignment(attempt));
+    }
+
+    private static Failure failure(Outcome outcome) {
+        assertThat(outcome).isInstanceOf(Outcome.Failed.class);
+        return ((Outcome.Failed) outcome).failure();
+    }
+
+    /** Lets an application run on a node, and be gone as soon as its halt is sent. */
+    private void runsUntilHalted(String node, String application, CommandResult halt) {
+        hosts.when(node, application + " running").prints("");
+        hosts.when(node, application + " halt").by((target, command) -> {
+            hosts.when(node, application + " running").exits(3, "", "");
+            return halt;
+        });
+    }
+
+    /** The halt of db on p1 has begun, and its running line says no already. The application web runs on p2. */
+    private void givenASlowHalt() {
+        runsUntilHalted("p1", "db", StepTries.STILL_RUNS);
+        runsUntilHalted("p2", "web", StepTries.SUCCEEDED);
+        assertThat(halt("first", NOW)).isInstanceOf(Outcome.Again.class);
+    }
+
+    private List<String> copiesOf(String line) {
+        return hosts.asked().stream()
+                .map(Asked::command)
+                .filter(command -> command.line().equals(line))
+                .map(Command::id)
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void aHaltIsWaitedForAlthoughTheApplicationLooksStopped() {
+        givenASlowHalt();
+
+        assertThat(halt("first", Duration.ofMinutes(3))).isInstanceOf(Outcome.Again.class);
+        assertThat(copiesOf("web halt")).isEmpty();
+
+        hosts.when("db halt").prints("");
+        assertThat(halt("first", Duration.ofMinutes(3))).isEqualTo(DONE);
+        assertThat(copiesOf("db halt")).hasSize(1);
+        assertThat(copiesOf("web halt")).hasSize(1);
+    }
+
+    @Test
+    void aPersonIsAskedAfterTheTimeoutAndARetryWaitsForTheSameHalt() {
+        givenASlowHalt();
+
+        Failure failure = failure(halt("first", OVERDUE));
+        assertThat(failure.text()).contains("p1: the halt of db has not ended within");
+        assertThat(failure.objects()).containsExactly("p1");
+
+        assertThat(halt("retry", NOW)).isInstanceOf(Outcome.Again.class);
+        assertThat(halt("retry", OVERDUE)).isInstanceOf(Outcome.Failed.class);
+        hosts.when("db halt").prints("");
+        assertThat(halt("second retry", NOW)).isEqualTo(DONE);
+        assertThat(copiesOf("db halt")).hasSize(1);
+    }
+
+    @Test
+    void aHaltOnANodeThatFallsSilentIsNotDone() {
+        givenASlowHalt();
+        hosts.when("db halt").isNotStarted(Reason.UNREACHABLE);
+
+        assertThat(halt("first", NOW)).isInstanceOf(Outcome.Again.class);
+        assertThat(failure(halt("first", OVERDUE)).text()).contains("has not ended", "UNREACHABLE");
+        assertThat(halt("retry", NOW)).isInstanceOf(Outcome.Again.class);
+        assertThat(halt("retry", OVERDUE)).isInstanceOf(Outcome.Failed.class);
+    }
+
+    @Test
+    void aHaltThatFailsWhileAPersonIsAskedIsReportedOnce() {
+        givenASlowHalt();
+        halt("first", OVERDUE);
+        hosts.when("db halt").exits(1, "", "no space left");
+
+        assertThat(failure(halt("retry", NOW)).text()).contains("db could not be halted", "no space left");
+        assertThat(halt("second retry", NOW)).isEqualTo(DONE);
+    }
+
+    @Test
+    void aHaltThatWasKilledIsNotDoneAndIsSentAgainOnlyByARetry() {
+        givenASlowHalt();
+        hosts.when("db halt").answers(KILLED);
+
+        assertThat(failure(halt("first", NOW)).text()).contains("the halt of db ended without an exit code");
+
+        runsUntilHalted("p1", "db", StepTries.SUCCEEDED);
+        assertThat(halt("retry", NOW)).isEqualTo(DONE);
+        assertThat(copiesOf("db halt")).hasSize(2);
+    }
+
+    @Test
+    void anApplicationThatOutlivesItsHaltIsAskedAboutAfterTheTimeout() {
+        hosts.when("web running").prints("").when("web halt").prints("");
+
+        assertThat(halt("first", NOW)).isInstanceOf(Outcome.Again.class);
+        assertThat(failure(halt("first", OVERDUE)).text()).contains("web still runs");
+    }
+
+    /** As {@code timeout 5 systemctl is-active db} ends on a host that is too busy to answer. */
+    @Test
+    void haltingFailsIfTheApplicationStateIsUnknown() {
+        hosts.when("db running").exits(124, "", "");
+
+        assertThat(failure(halt("first", NOW)).text()).contains("p1: whether the application db runs is not known");
+    }
+
+    @Test
+    void skipLeavesOutOnlyTheFailedNode() {
+        hosts.when("p1", "db running").exits(127, "", "db: not found");
+        runsUntilHalted("p2", "db", StepTries.SUCCEEDED);
+        runsUntilHalted("p2", "web", StepTries.SUCCEEDED);
+
+        Failure failure = run.fails(haltStep(NOW)).failure();
+        assertThat(failure.objects()).containsExactly("p1");
+        assertThat(copiesOf("web halt")).isEmpty();
+        run.skip(failure);
+
+        assertThat(halt("after skip", NOW)).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
+        assertThat(run.records.stillHalted(ApprovedRun.CLUSTER).last())
+                .containsExactly(new HaltedApplication("p2", "db"), new HaltedApplication("p2", "web"));
+    }
+
+    @Test
+    void whatMayRunIsNotStarted() {
+        run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "db"));
+        run.records.halted(ApprovedRun.ID, new HaltedApplication("p2", "db"));
+        hosts.when("p1", "db running").exits(127, "", "db: not found");
+        hosts.when("p2", "db running").hangs();
+
+        assertThat(failure(start("first", NOW)).text())
+                .contains("p1: whether the application db runs is not known", "p2: no answer");
+        assertThat(hosts.lines()).containsOnly("db running");
+    }
+
+    @Test
+    void aStartIsWaitedForAlthoughTheApplicationLooksStarted() {
+        run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "web"));
+        hosts.when("web start").hangs();
+        assertThat(start("first", NOW)).isInstanceOf(Outcome.Again.class);
+        hosts.when("web running").prints("");
+
+        assertThat(failure(start("first", OVERDUE)).text()).contains("the start of web has not ended");
+
+        hosts.when("web start").prints("");
+        assertThat(start("retry", NOW)).isEqualTo(DONE);
+        assertThat(copiesOf("web start")).hasSize(1);
+        assertThat(run.records.stillHalted(ApprovedRun.CLUSTER).last()).isEmpty();
+    }
+}

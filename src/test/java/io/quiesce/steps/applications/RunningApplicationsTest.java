@@ -1,0 +1,50 @@
+package io.quiesce.steps.applications;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.steps.hosts.ApprovedRun;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunningApplicationsTest {
+
+    private final ApprovedRun run = new ApprovedRun();
+
+    private List<Finding> findings(String... nodes) {
+        return new RunningApplications(run.fanOut).findings(run.nodes.scope(ApprovedRun.ID), List.of(nodes), run.hosts);
+    }
+
+    @Test
+    void saysWhereEachApplicationRunsOrThatItRunsNowhere() {
+        run.hosts.when(".* running").exits(3, "", "").when("p2", "web running").prints("");
+
+        assertThat(findings("p1", "p2"))
+                .containsExactly(
+                        Finding.informs("db", "The application db runs nowhere: its running line says no on p1, p2."),
+                        Finding.informs("web", "The application web runs on p2."));
+    }
+
+    @Test
+    void aRunningLineThatCannotRunNeedsConsentAndDoesNotReadAsNowhere() {
+        run.hosts.when(".* running").exits(1, "", "").when("p1", "db running").exits(127, "", "db: not found");
+
+        List<Finding> findings = findings("p1", "p2");
+
+        assertThat(findings)
+                .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.subject()).isEqualTo("p1");
+                    assertThat(finding.text()).contains("application db", "db: not found");
+                });
+        assertThat(findings).noneMatch(finding -> finding.text().contains("db runs nowhere"));
+    }
+
+    @Test
+    void asksNothingIfNoStepHaltsOrStartsApplications() {
+        assertThat(findings()).isEmpty();
+        assertThat(run.hosts.asked()).isEmpty();
+    }
+}

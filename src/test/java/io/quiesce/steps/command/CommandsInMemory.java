@@ -1,0 +1,77 @@
+package io.quiesce.steps.command;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.execution.HeldActs;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.lease.ControllersInMemory;
+import io.quiesce.lease.PlansInMemory;
+import io.quiesce.steps.plan.PlanFixtures;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Origin;
+import io.quiesce.transcript.RunMemosInMemory;
+import io.quiesce.transcript.TranscribingRunner;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.Question;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/** The turns of commands for a run that holds the cluster {@code test-ovs}, on a database in memory. */
+final class CommandsInMemory {
+
+    static final String RUN = "run of test-ovs";
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final DataSource database = PlansInMemory.database();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private final Transcript transcript =
+            new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+    private final Decisions decisions = new Decisions(jdbc, Clock.systemUTC());
+    private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
+
+    CommandsInMemory() {
+        kept.hold("test-ovs");
+        // job directories are held only while the transcript's database shows a lock of the run
+        jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
+                        + " values ('test-ovs', ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+                .param(RUN)
+                .update();
+    }
+
+    /** Takes one round, this long after {@link Instant#EPOCH}. */
+    CommandTurns.Round next(Assignment assignment, Duration waited) {
+        Clock clock = Clock.fixed(Instant.EPOCH.plus(waited), ZoneOffset.UTC);
+        HeldActs held = new HeldActs(jdbc, transcript);
+        CommandRetries retries = new CommandRetries(values, held, decisions, transcript, clock);
+        CommandOrder order = CommandOrderReader.read(assignment, PlanFixtures.whole(PlanFixtures.TEST_OVS), Map.of());
+        return new CommandTurns(values, retries, new FanOut(Runnable::run, 1), transcript, clock)
+                .next(assignment, order);
+    }
+
+    /** The runner of one piece of work, which gives commands their full ids. */
+    TranscribingRunner runner(CommandRunner wire, String workId) {
+        return transcript.runner(wire, new Origin(RUN, workId, "Task_Go", "olga"), () -> true);
+    }
+
+    void answer(Failure failure, String choice) {
+        AnsweredTask task = new AnsweredTask(
+                RUN, RUN, UUID.randomUUID().toString(), "Task_ResolveFailure", Question.RESOLVE_FAILURE);
+        DecisionScope scope = new DecisionScope(SharedSteps.RUN_COMMAND, Set.copyOf(failure.objects()), Set.of());
+        decisions.record(new Answer(task, "olga", choice, "", "{}", scope, Optional.empty()));
+    }
+}

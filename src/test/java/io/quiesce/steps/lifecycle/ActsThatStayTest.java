@@ -1,0 +1,37 @@
+package io.quiesce.steps.lifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.steps.plan.DrawnRow;
+import io.quiesce.transcript.Transcript.ActLine;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class ActsThatStayTest {
+
+    private static DrawnRow row(String element, String step, String what) {
+        return new DrawnRow(element, step, List.of("n1"), "all", what, "", false, "");
+    }
+
+    private static final List<DrawnRow> PLAN = List.of(
+            row("ceph-stop-services/Task_StopOsds", "Stop OSDs", "systemctl stop, if 'it-may' exits 0"),
+            row("run-command/Task_ActByCommand", "Keep data in place", "ceph osd set noout"),
+            row("run-command/Task_ActByCommand", "Tell the rack", "tell ‹rack, from 'Look'›"));
+
+    @Test
+    void namesTheStepsThatActedInTheOrderOfThePlan() {
+        assertThat(ActsThatStay.sentence(
+                        PLAN,
+                        Set.of(
+                                new ActLine("Task_ActByCommand", "ceph osd set noout"),
+                                new ActLine("Task_StopOsds", "systemctl stop"),
+                                new ActLine("Task_OfAStack", "x"))))
+                .contains("Nothing takes back what these steps have done: Stop OSDs, Keep data in place");
+    }
+
+    @Test
+    void givesNoSentenceIfNoActWasSent() {
+        assertThat(ActsThatStay.sentence(PLAN, Set.of())).isEmpty();
+    }
+}

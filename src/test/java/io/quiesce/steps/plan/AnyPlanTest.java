@@ -1,0 +1,115 @@
+package io.quiesce.steps.plan;
+
+import static io.quiesce.steps.plan.PlanFixtures.TEST_OVS;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.ControllersInMemory;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.PlansInMemory;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.survey.DrawnPlanner;
+import io.quiesce.steps.survey.SurveyedDiagram;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class AnyPlanTest {
+
+    private static final String RUN = "run of test-ovs";
+    private static final PlanSurvey LOOK = new PlanFixtures.Look(SurveyedDiagram.class);
+
+    private final ControllersInMemory kept = new ControllersInMemory();
+    private final Plans plans = PlansInMemory.plans(PlansInMemory.database(), Clock.systemUTC());
+
+    /** The cluster's values from the inventory and from the answers of hosts. */
+    private Map<String, List<String>> values = Map.of("pool", List.of("a"));
+
+    private String planHash = "";
+
+    private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
+            List.of(command("Ask", "count", "no", "osds"), command("Stop", "stop {{pool}} {{osds}}", "yes", ""))
+                    .stream()
+                    .map(given)
+                    .toList(),
+            PlanFixtures.whole(TEST_OVS),
+            values);
+    private final ApprovedPlan approved =
+            new ApprovedPlan(kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), drawn);
+    private final AnyPlan any = new AnyPlan(plans, approved, drawn, Map.of("look", LOOK));
+
+    private static DrawnAct command(String name, String line, String acts, String keepAs) {
+        return PlanFixtures.act(name, "runCommand", inputs(line, acts, keepAs));
+    }
+
+    private static Map<String, String> inputs(String line, String acts, String keepAs) {
+        return Map.of("nodes", "all", "command", line, "acts", acts, "keepAs", keepAs);
+    }
+
+    @BeforeEach
+    void holdACluster() {
+        kept.hold("test-ovs");
+    }
+
+    private void plan() {
+        planHash = approved.keep(
+                        RUN,
+                        new SurveyedDiagram("test-ovs", false, List.of()),
+                        LOOK,
+                        new PlanView("a test", "", "olga", "", null, null, List.of(), List.of(), null, null))
+                .hash();
+    }
+
+    /** A step is about to run this line. */
+    private void require(String step, String line) {
+        Map<String, String> inputs = inputs(line, "yes", "");
+        ScriptedCommandRunner hosts = new ScriptedCommandRunner();
+        any.require(new Assignment(RUN, "work", step, "olga", inputs, 0, Instant.EPOCH, hosts), "runCommand");
+    }
+
+    @Test
+    void whatPeopleApprovedIsDoneAndOnlyItsGapsMayDiffer() {
+        plan();
+        plans.approve(RUN, "olga");
+        values = Map.of("pool", List.of("a"), "osds", List.of("7"));
+
+        assertThatCode(() -> require("Task_Stop", "stop {{pool}} {{osds}}")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void nothingElseIsDone() {
+        plan();
+        plans.approve(RUN, "olga");
+
+        assertThatThrownBy(() -> require("Task_Stop", "stop all")).isInstanceOf(StepRefused.class);
+        assertThatThrownBy(() -> require("Task_New", "stop {{pool}} {{osds}}")).isInstanceOf(StepRefused.class);
+        values = Map.of("pool", List.of("b"));
+        assertThatThrownBy(() -> require("Task_Stop", "stop {{pool}} {{osds}}"))
+                .as("after a change of the inventory")
+                .isInstanceOf(StepRefused.class)
+                .hasMessageContaining("stop 'b'");
+    }
+
+    @Test
+    void nothingIsDoneBeforeTheApproval() {
+        plan();
+
+        assertThatThrownBy(() -> require("Task_Stop", "stop {{pool}} {{osds}}")).isInstanceOf(StepRefused.class);
+    }
+
+    @Test
+    void runsWithoutAPlanAndThoseOfEarlierReleasesGoOn() {
+        assertThatCode(() -> require("Task_Stop", "stop all")).doesNotThrowAnyException();
+
+        plans.keep(RUN, "test-ovs", "old", "{\"cluster\":\"test-ovs\",\"findings\":[]}", "look");
+
+        assertThatCode(() -> require("Task_Stop", "stop all")).doesNotThrowAnyException();
+    }
+}

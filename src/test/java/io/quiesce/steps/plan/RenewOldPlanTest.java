@@ -1,0 +1,217 @@
+package io.quiesce.steps.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.PlansInMemory;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.steps.hosts.MachineFindings;
+import io.quiesce.steps.plan.PlanFixtures.StopPlan;
+import io.quiesce.transcript.Transcript;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+class RenewOldPlanTest {
+
+    private static final Assignment RUN =
+            new Assignment("run", "work", "step", "olga", Map.of(), 0, Instant.EPOCH, new ScriptedCommandRunner());
+
+    private final DataSource database = PlansInMemory.database();
+    private final JdbcClient jdbc = JdbcClient.create(database);
+    private Instant now = Instant.EPOCH;
+    private final InstantSource time = () -> now;
+    private final Clock clock = time.withZone(ZoneOffset.UTC);
+    private final Plans plans = PlansInMemory.plans(database, clock);
+    private final NodeMachines machines = PlansInMemory.machines(database, clock);
+
+    /** Storing a plan needs neither leases nor an engine. */
+    private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
+
+    private final Look look = new Look();
+
+    /** The acts that the diagram itself defines. */
+    private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
+
+    private RenewOldPlan step;
+
+    /** A fake survey with settable answers, which counts its calls. */
+    private final class Look implements PlanSurvey {
+        private String machine = "web";
+        private String id = "id-1";
+        private int times;
+
+        @Override
+        public Class<StopPlan> plan() {
+            return StopPlan.class;
+        }
+
+        @Override
+        public Outcome run(Assignment assignment) {
+            times++;
+            List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
+            machines.keep("run", "ovs", seen);
+            List<Finding> findings = MachineFindings.of(seen, List.of(), machines.lastApproved("ovs"));
+            ShownPlan shown = approved.keep("run", new StopPlan(machine, findings), this, view(machine));
+            return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+        }
+    }
+
+    @BeforeEach
+    void aPersonApprovesAPlan() {
+        step = new RenewOldPlan(
+                plans,
+                machines,
+                Map.of("look", look),
+                new PlanSettings(Duration.ofMinutes(15)),
+                new Transcript(jdbc, new DataSourceTransactionManager(database), clock),
+                clock);
+        look.run(RUN);
+        approve("olga");
+    }
+
+    private static PlanView view(String title) {
+        return new PlanView(title, "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null);
+    }
+
+    private void approve(String person) {
+        plans.approve("run", person);
+        machines.approve("run");
+    }
+
+    private @Nullable String approvedBy() {
+        return plans.of("run").orElseThrow().approvedBy();
+    }
+
+    private void later(int minutes) {
+        now = now.plus(Duration.ofMinutes(minutes));
+    }
+
+    private List<String> notes() {
+        return jdbc.sql("select text from note order by no").query(String.class).list();
+    }
+
+    @Test
+    void aRecentPlanPassesWithoutANewSurvey() {
+        later(14);
+
+        assertThat(step.run(RUN)).isEqualTo(Outcome.done());
+        assertThat(look.times).isEqualTo(1);
+        assertThat(notes()).isEmpty();
+    }
+
+    @Test
+    void aPlanThatNobodyApprovedDoesNotPass() {
+        jdbc.sql("update plan set approved_by = null").update();
+
+        assertThat(step.run(RUN)).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
+                        failed.failure().text())
+                .isEqualTo("Nobody has approved a plan of this run."));
+    }
+
+    @Test
+    void anOldPlanThatStillHoldsKeepsItsApproval() {
+        later(15);
+
+        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+        assertThat(look.times).isEqualTo(2);
+        assertThat(approvedBy()).isEqualTo("olga");
+        assertThat(notes()).singleElement().asString().endsWith("The plan still holds.");
+    }
+
+    @Test
+    void anOldPlanThatHasChangedIsNotApprovedAndSaysWhatHasChanged() {
+        later(20);
+        look.machine = "mail";
+
+        Outcome.Failed failed = (Outcome.Failed) step.run(RUN);
+
+        assertThat(failed.mayPass()).isFalse();
+        assertThat(failed.learned().variables())
+                .containsEntry("planHash", plans.of("run").orElseThrow().hash());
+        assertThat(String.valueOf(failed.learned().shown().get("planView")))
+                .contains("\"title\":\"mail\"", "\"agreedBy\":\"olga\"", "will be done too", "stop mail", "stop web");
+        assertThat(StoredView.in(plans.of("run").orElseThrow().body())
+                        .orElseThrow()
+                        .whole()
+                        .path("changes"))
+                .extracting(change -> change.path("what").asText())
+                .containsExactly("stop mail", "stop web");
+        assertThat(approvedBy()).isNull();
+
+        approve("bert");
+        assertThat(step.run(RUN)).as("it is young now").isEqualTo(Outcome.done());
+        assertThat(approvedBy()).isEqualTo("bert");
+    }
+
+    @Test
+    void anotherCommandOfTheDiagramIsAChange() {
+        later(20);
+        drawn = new DrawnPlan(
+                List.of(new DrawnRow("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
+                List.of());
+
+        Outcome.Failed failed = (Outcome.Failed) step.run(RUN);
+
+        assertThat(String.valueOf(failed.learned().shown().get("planView")))
+                .contains("will be done too", "Tell: tell all");
+    }
+
+    /** The engine died after its survey had replaced the plan, but before the step ended. */
+    @Test
+    void comparesWithTheSamePlanAfterTheEngineWasKilled() {
+        later(20);
+        look.machine = "mail";
+        look.run(RUN);
+
+        assertThat(step.run(RUN)).isInstanceOf(Outcome.Failed.class);
+
+        look.machine = "web";
+        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+        assertThat(approvedBy()).isEqualTo("olga");
+    }
+
+    @Test
+    void twoPlansThatReadDifferentlyHaveTwoFingerprints() {
+        StopPlan plan = new StopPlan("web", List.of());
+
+        String first = approved.keep("run", plan, look, view("stop web")).hash();
+        String second =
+                approved.keep("run", plan, look, view("stop web at once")).hash();
+        String third = approved.keep("run", plan, look, view("stop web")).hash();
+
+        assertThat(second).isNotEqualTo(first);
+        assertThat(third).isEqualTo(first);
+    }
+
+    /** The plan itself does not contain the machine's identity. */
+    @Test
+    void anotherMachineAtTheAddressOfANodeIsAChange() {
+        later(20);
+        look.id = "id-2";
+
+        assertThat(step.run(RUN)).isInstanceOf(Outcome.Failed.class);
+        assertThat(step.run(RUN)).as("after a crash").isInstanceOf(Outcome.Failed.class);
+
+        approve("bert");
+        later(20);
+        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+    }
+}

@@ -1,0 +1,156 @@
+package io.quiesce.steps.power;
+
+import static io.quiesce.steps.hosts.ApprovedRun.ID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.inventory.Stack;
+import io.quiesce.lease.MachinesInMemory;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.steps.hosts.EngineHost;
+import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StartSetting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HostStepsTest {
+
+    private static final String SHUTDOWN = ".*shutdown -h now.*";
+
+    private final ApprovedRun run = new ApprovedRun();
+    private final NodeMachines machines = MachinesInMemory.at(Clock.systemUTC());
+
+    @TempDir
+    Path folder;
+
+    /** A stack on which nothing may go off yet. */
+    private record Unflushed(Stack stack) implements StackSupport {
+        @Override
+        public Map<String, Map<String, StartSetting>> runbooks() {
+            return Map.of();
+        }
+
+        @Override
+        public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
+            return Optional.of(new Failure(
+                    "Power off nodes",
+                    "",
+                    "",
+                    "",
+                    "A volume is not flushed.",
+                    "The nodes stay on.",
+                    List.of("vp/a"),
+                    List.of(),
+                    List.of(),
+                    List.of()));
+        }
+    }
+
+    private ShutDownHosts shutDown(StackSupport... stacks) {
+        return new ShutDownHosts(
+                run.plans,
+                run.nodes,
+                machines,
+                run.records,
+                List.of(stacks),
+                run.controllers,
+                new GoOffRequest(
+                        run.stillThere,
+                        run.kept.transcript(),
+                        run.decisions,
+                        new EngineHost(folder.resolve("machine-id")),
+                        run.fanOut));
+    }
+
+    private Outcome waitUntilOff() {
+        return new WaitUntilHostsAreOff(run.nodes, run.records, run.power).run(run.assignment(Instant.now()));
+    }
+
+    private void approved(NodeMachine... seen) {
+        machines.keep(ID, ApprovedRun.CLUSTER, List.of(seen));
+        machines.approve(ID);
+    }
+
+    @Test
+    void oneHostWithoutAnIdKeepsNoOtherOn() {
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "", "p2"));
+        run.hosts.when(SHUTDOWN).prints("");
+
+        Failure failure = run.fails(shutDown()).failure();
+
+        assertThat(failure.objects()).containsExactly("p2");
+        assertThat(run.hosts.lines("p1")).singleElement().asString().contains("shutdown -h now");
+        assertThat(run.hosts.lines("p2")).isEmpty();
+
+        run.skip(failure);
+        run.hosts.when("p1", "true").isNotStarted(Reason.REFUSED);
+
+        assertThat(waitUntilOff()).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
+        assertThat(run.records.off(ID)).containsExactly("p1");
+        assertThat(run.hosts.lines("p2")).isEmpty();
+    }
+
+    /** Only some surveys check whether Quiesce runs on a node. */
+    @Test
+    void theMachineOfQuiesceItselfIsNeverAskedToGoOff() throws IOException {
+        Files.writeString(folder.resolve("machine-id"), "4712\n");
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "4712", "p2"));
+        run.hosts.when(SHUTDOWN).prints("");
+
+        assertThat(run.fails(shutDown()).failure().text()).startsWith("p2: Quiesce itself runs on it");
+        assertThat(run.hosts.lines("p1")).hasSize(1);
+        assertThat(run.hosts.lines("p2")).isEmpty();
+    }
+
+    /** The phase comes back to the step after a skip. */
+    @Test
+    void whoSkipsWhatIsOwedLeavesTheHostsOn() {
+        approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "4712", "p2"));
+        run.hosts.when(SHUTDOWN).prints("");
+
+        Failure failure =
+                run.fails(shutDown(new Unflushed(Stack.called("plain")))).failure();
+        run.skip(failure);
+
+        assertThat(failure.objects()).containsExactly("p1", "p2");
+        assertThat(shutDown().run(run.assignment(Instant.now()))).isEqualTo(Outcome.done());
+        assertThat(run.hosts.lines()).isEmpty();
+    }
+
+    @Test
+    void aHostThatMayStayOffIsNotWaitedFor() {
+        SwitchOnHosts switchOn = new SwitchOnHosts(
+                run.plans,
+                run.nodes,
+                new SwitchOnRequest(run.inventory, run.stillThere, run.controllers, run.fanOut, run.reboots),
+                run.records,
+                run.kept.transcript());
+        run.records.wentOff(ID, "p2");
+        run.hosts.when("p1", "true").prints("").when("p2", "true").isNotStarted(Reason.UNREACHABLE);
+
+        run.skip(run.fails(switchOn).failure());
+
+        assertThat(switchOn.run(run.assignment(Instant.now()))).isEqualTo(Outcome.done());
+        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, Clock.systemUTC(), run.power)
+                        .run(run.assignment(Instant.now())))
+                .isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
+        assertThat(run.records.off(ID))
+                .as("hosts that need not be shut down again")
+                .isEmpty();
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.steps.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.Output;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.power.PowerState;
+import io.quiesce.steps.plan.PlanFixtures;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The cluster {@code test-ovs} has a master n1, an extra n2 and a backend n3. */
+class LeaveOutTest {
+
+    private static final Cluster KNOWN = PlanFixtures.TEST_OVS;
+    private static final Cluster CLUSTER = new Cluster(
+            "test-ovs", KNOWN.stack(), KNOWN.nodes(), KNOWN.vpools(), List.of(new Application("web", "a", "b", "c")));
+
+    private static Optional<String> refusal(String text) {
+        return LeaveOut.of(text).refusal(CLUSTER, Optional.of("n2"));
+    }
+
+    @Test
+    void acceptsNodesAndApplicationsOfTheCluster() {
+        assertThat(refusal("")).isEmpty();
+        assertThat(refusal(" n1 , web,")).isEmpty();
+        assertThat(LeaveOut.of(" n1 , web,").names()).containsExactlyInAnyOrder("n1", "web");
+    }
+
+    @Test
+    void saysWhatThereIsInsteadOfAnUnknownName() {
+        assertThat(refusal("n1, wbe"))
+                .contains("The cluster 'test-ovs' has no 'wbe' that could be left out; it has the nodes n1, n2, n3; the"
+                        + " applications web.");
+    }
+
+    @Test
+    void isNeitherTheNodeOfTheRunNorEveryNode() {
+        assertThat(refusal("n2")).contains("The run is about the node 'n2', so it cannot be left out.");
+        assertThat(LeaveOut.of("n1,n2,n3").refusal(CLUSTER, Optional.empty()))
+                .hasValueSatisfying(why -> assertThat(why).startsWith("All nodes"));
+    }
+
+    @Test
+    void onlyANodeThatAnswersStaysWithAllThatRunsThere() {
+        NotStarted closed = new NotStarted(Reason.REFUSED, "connection refused");
+        Finding up = LeaveOut.ofNode("n1", new Sighting(new Exited(0, Output.EMPTY, Output.EMPTY), Optional.empty()));
+        Finding off = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.Off())));
+        Finding withoutBmc = LeaveOut.ofNode("n1", new Sighting(closed, Optional.empty()));
+        Finding hanging = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.On())));
+
+        assertThat(up.text()).contains("stays as it is");
+        assertThat(off.text()).contains("it is off").doesNotContain("stays as it is");
+        assertThat(withoutBmc.text()).contains("may be off").doesNotContain("stays as it is");
+        assertThat(hanging.text()).contains("its power is still on").doesNotContain("off");
+        assertThat(List.of(off, withoutBmc, hanging))
+                .as("findings that need another approval")
+                .noneMatch(up::covers);
+    }
+}

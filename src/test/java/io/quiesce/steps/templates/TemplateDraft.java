@@ -1,0 +1,156 @@
+package io.quiesce.steps.templates;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.DefaultIndenter;
+import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.core.util.Separators;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.catalogue.StepInput;
+import java.util.LinkedHashSet;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Builds an element template for Camunda Modeler. The schema for Camunda 7 has no number fields, boolean fields or
+ * conditions.
+ */
+final class TemplateDraft {
+
+    private static final String SCHEMA =
+            "https://unpkg.com/@camunda/element-templates-json-schema/resources/schema.json";
+
+    private static final String EXPRESSION = "[$#]\\{.*\\}";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final ObjectNode head = JSON.createObjectNode();
+    private final Set<String> groups = new LinkedHashSet<>();
+    private final ArrayNode properties = JSON.createArrayNode();
+
+    /** @param appliesTo the kind of element that it can be chosen for, such as {@code bpmn:Task} */
+    TemplateDraft(String id, int version, String name, String text, String appliesTo) {
+        head.put("$schema", SCHEMA);
+        head.put("name", name);
+        head.put("id", id);
+        head.put("version", version);
+        head.put("description", text);
+        head.putArray("appliesTo").add(appliesTo);
+    }
+
+    /** The element becomes one of this kind. */
+    TemplateDraft turnsInto(String kind) {
+        head.putObject("elementType").put("value", kind);
+        return this;
+    }
+
+    /** A value that no editor sees. */
+    TemplateDraft fixed(Binding binding, String name, String value) {
+        ObjectNode hidden = properties.addObject();
+        hidden.put("type", "Hidden");
+        hidden.put("value", value);
+        hidden.set("binding", binding.of(name));
+        return this;
+    }
+
+    /** A value that an editor gives. */
+    TemplateDraft field(Binding binding, String name, StepInput input) {
+        groups.add(input.group());
+        ObjectNode field = properties.addObject();
+        field.put("label", input.label());
+        field.put("description", input.text());
+        field.put("type", type(input.kind(), binding));
+        if (!input.defaultValue().isEmpty()) {
+            field.put("value", input.defaultValue());
+        }
+        field.put("group", id(input.group()));
+        field.set("binding", binding.of(name));
+        if (input.kind() == InputKind.CHOICE) {
+            field.set("choices", choices(input));
+        }
+        ObjectNode constraints = JSON.createObjectNode();
+        if (input.required()
+                || (input.kind() == InputKind.CHOICE && input.defaultValue().isEmpty())) {
+            constraints.put("notEmpty", true);
+        }
+        if (!input.pattern().isEmpty()) {
+            constraints
+                    .putObject("pattern")
+                    .put("value", pattern(input))
+                    .put("message", "The value " + input.message());
+        }
+        if (!constraints.isEmpty()) {
+            field.set("constraints", constraints);
+        }
+        return this;
+    }
+
+    ObjectNode tree() {
+        ObjectNode template = head.deepCopy();
+        if (!groups.isEmpty()) {
+            ArrayNode headings = template.putArray("groups");
+            groups.forEach(label -> headings.addObject().put("id", id(label)).put("label", label));
+        }
+        template.set("properties", properties);
+        return template;
+    }
+
+    private static String id(String label) {
+        return label.toLowerCase(Locale.ROOT).replace(' ', '-');
+    }
+
+    private static String type(InputKind kind, Binding binding) {
+        return switch (kind) {
+            case TEXT -> binding.takesLines() ? "Text" : "String";
+            case CHOICE -> "Dropdown";
+            case DURATION, NAME, NUMBER, NODES -> "String";
+        };
+    }
+
+    private static ArrayNode choices(StepInput input) {
+        ArrayNode choices = JSON.createArrayNode();
+        if (!input.choices().contains(input.defaultValue())
+                && !input.defaultValue().isEmpty()) {
+            String variable =
+                    input.defaultValue().substring(2, input.defaultValue().length() - 1);
+            choices.addObject()
+                    .put("name", "as the variable " + variable + " says")
+                    .put("value", input.defaultValue());
+        }
+        input.choices()
+                .forEach(choice -> choices.addObject().put("name", choice).put("value", choice));
+        return choices;
+    }
+
+    /** The Modeler looks for the pattern anywhere in the value, and also in an empty one. */
+    private static String pattern(StepInput input) {
+        String value = input.mayBeExpression() ? "%s|%s".formatted(input.pattern(), EXPRESSION) : input.pattern();
+        boolean mayBeEmpty = !input.required() && input.defaultValue().isEmpty();
+        return "^(?:%s)%s$".formatted(value, mayBeEmpty ? "?" : "");
+    }
+
+    /** Returns the text of the template's file. */
+    static String json(JsonNode template) {
+        DefaultPrettyPrinter printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
+                        .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                        .withArrayEmptySeparator("")
+                        .withObjectEmptySeparator(""))
+                .withArrayIndenter(new DefaultIndenter("  ", "\n"))
+                .withObjectIndenter(new DefaultIndenter("  ", "\n"));
+        try {
+            return JSON.writer(printer).writeValueAsString(template) + "\n";
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns the template without its version. */
+    static JsonNode content(JsonNode template) {
+        ObjectNode content = template.deepCopy();
+        content.remove("version");
+        return content;
+    }
+}

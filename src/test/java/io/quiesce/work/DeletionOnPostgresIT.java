@@ -1,8 +1,0 @@
-package io.quiesce.work;
-
-import io.quiesce.OnPostgres;
-import org.junit.jupiter.api.Tag;
-
-@Tag("matrix")
-@OnPostgres
-final class DeletionOnPostgresIT extends DeletionIT {}

@@ -1,6 +1,0 @@
-package io.quiesce.work;
-
-import io.quiesce.OnPostgres;
-
-@OnPostgres
-final class TakeOverOnPostgresIT extends TakeOverIT {}
