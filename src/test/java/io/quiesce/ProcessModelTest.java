@@ -103,7 +103,7 @@ class ProcessModelTest {
     private static final Set<String> FIELD_TYPES =
             Set.of("text", "html", "table", "radio", "select", "checkbox", "textfield", "textarea", "separator");
 
-    private static final int LONGEST_TEXT = 3900;
+    private static final int MAX_TEXT = 3900;
 
     private static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 
@@ -634,7 +634,7 @@ class ProcessModelTest {
         assertThat(typed).isNotEmpty().allSatisfy(field -> assertThat(
                         field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE))
                 .as(field.path("id").asText())
-                .isBetween(1, LONGEST_TEXT));
+                .isBetween(1, MAX_TEXT));
     }
 
     @Test

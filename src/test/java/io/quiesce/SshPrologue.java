@@ -14,7 +14,7 @@ final class SshPrologue {
     private static final int HEAD = 6;
     private static final int LENGTH = 4;
     // an SSH identification line is never longer
-    private static final int LONGEST_LINE = 255;
+    private static final int MAX_LINE = 255;
 
     private Phase phase = Phase.CONNECT;
     private final StringBuilder line = new StringBuilder();
@@ -40,7 +40,7 @@ final class SshPrologue {
 
     private void readIdentificationByte(byte one) {
         if (one != '\n') {
-            if (line.length() <= LONGEST_LINE) {
+            if (line.length() <= MAX_LINE) {
                 line.append((char) (one & 0xFF));
             }
             return;

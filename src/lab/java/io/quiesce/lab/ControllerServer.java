@@ -35,7 +35,7 @@ final class ControllerServer {
     /** Most controllers end an idle session after half an hour. Redfish (DSP0268) allows from 30 s to a day. */
     private static final long SESSION_IDLE_MILLIS = 1_800_000;
 
-    private static final int MOST_BODY_BYTES = 64 * 1024;
+    private static final int MAX_BODY_BYTES = 64 * 1024;
 
     private final ControlledMachine machine;
     private final ControllerJournal journal;
@@ -85,7 +85,7 @@ final class ControllerServer {
         Map<String, String> headers = new HashMap<>();
         exchange.getRequestHeaders()
                 .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.get(0)));
-        String body = new String(exchange.getRequestBody().readNBytes(MOST_BODY_BYTES), StandardCharsets.UTF_8);
+        String body = new String(exchange.getRequestBody().readNBytes(MAX_BODY_BYTES), StandardCharsets.UTF_8);
         return new ControllerRequest(
                 exchange.getRequestMethod(), exchange.getRequestURI().getPath(), headers, body);
     }

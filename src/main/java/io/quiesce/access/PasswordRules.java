@@ -22,13 +22,13 @@ import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Makes the engine slow down {@link Guesses} instead of locking logins, and refuse short passwords.
+ * Makes the engine slow down {@link LoginThrottle} instead of locking logins, and refuse short passwords.
  *
  * <p>The engine checks the password for every kind of login: our login page, Tasklist, Cockpit and Basic.
  */
 public final class PasswordRules extends AbstractProcessEnginePlugin {
 
-    static final int SHORTEST = 8;
+    static final int MIN_LENGTH = 8;
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
@@ -36,7 +36,7 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
         engine.setIdentityProviderSessionFactory(new LoginsWithoutLock());
         // Camunda Admin shows this rule beside the field
         engine.setEnablePasswordPolicy(true);
-        engine.setPasswordPolicy(() -> List.of(new PasswordPolicyLengthRuleImpl(SHORTEST)));
+        engine.setPasswordPolicy(() -> List.of(new PasswordPolicyLengthRuleImpl(MIN_LENGTH)));
     }
 
     private static final class SlowToGuess extends IdentityServiceImpl {
@@ -44,12 +44,12 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
         /** Attempts outside a web request share one limit. */
         private static final String NO_ADDRESS = "";
 
-        private final Guesses guesses = new Guesses(System::nanoTime, SlowToGuess::pause);
+        private final LoginThrottle throttle = new LoginThrottle(System::nanoTime, SlowToGuess::pause);
 
         /** Waits outside of any command of the engine, which would hold a connection to the database. */
         @Override
         public boolean checkPassword(String user, String password) {
-            return user != null && guesses.accept(user, address(), () -> super.checkPassword(user, password));
+            return user != null && throttle.accept(user, address(), () -> super.checkPassword(user, password));
         }
 
         /** Defers the password policy, so that a missing permission is reported before a short password. */
@@ -106,7 +106,7 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
                     if (getCurrentAuthentication() != null && isTooShort((UserEntity) user)) {
                         throw new BadUserRequestException(
                                 "The password of '%s' is too short, expected %d characters or more."
-                                        .formatted(user.getId(), SHORTEST));
+                                        .formatted(user.getId(), MIN_LENGTH));
                     }
                     return super.saveUser(user);
                 }

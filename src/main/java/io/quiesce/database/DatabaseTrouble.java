@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** Explains why the database is unusable and what to do, for the log and for error pages. */
 public final class DatabaseTrouble {
 
-    private static final int DEEPEST = 20;
+    private static final int MAX_DEPTH = 20;
     private static final Pattern FULL = Pattern.compile("(?i)no space left|file too large|quota exceeded|disk full");
     private static final Pattern FILE = Pattern.compile("(?:Writing to|Reading from) (?:async:)?(.+?) failed");
     private static final Pattern CLASS_NAME = Pattern.compile("^(?:[a-z]\\w*\\.)+[A-Z]\\w*: ");
@@ -49,7 +49,7 @@ public final class DatabaseTrouble {
     /** Returns the problem and its causes, outermost first. The depth is limited, because causes can form a ring. */
     static List<Throwable> withCauses(Throwable problem) {
         List<Throwable> chain = new ArrayList<>();
-        for (Throwable cause = problem; cause != null && chain.size() < DEEPEST; cause = cause.getCause()) {
+        for (Throwable cause = problem; cause != null && chain.size() < MAX_DEPTH; cause = cause.getCause()) {
             chain.add(cause);
         }
         return chain;

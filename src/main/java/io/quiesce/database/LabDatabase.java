@@ -1,6 +1,6 @@
 package io.quiesce.database;
 
-import io.quiesce.database.DatabasePast.Owner;
+import io.quiesce.database.DatabaseOrigin.Owner;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.ConnectionCallback;
@@ -54,9 +54,9 @@ public final class LabDatabase {
         jdbc.sql(sql).param(lab).update();
     }
 
-    private DatabasePast past() {
+    private DatabaseOrigin past() {
         Set<String> tables = jdbc.sql(TABLES).query(String.class).set();
-        return new DatabasePast(
+        return new DatabaseOrigin(
                 tables.contains("lab_database") ? owner() : Owner.UNKNOWN,
                 tables.contains("act_id_user") && isTrue("select exists (select 1 from act_id_user)"),
                 tables.contains("act_hi_procinst") && isTrue("select exists (select 1 from act_hi_procinst)"),

@@ -15,7 +15,7 @@ final class Flight implements Runnable {
     private boolean cancelled;
     private @Nullable Thread thread;
     private @Nullable TranscribingRunner runner;
-    private @Nullable String rootId;
+    private @Nullable String runId;
 
     Flight(String id, Consumer<Flight> work) {
         this.id = id;
@@ -43,8 +43,8 @@ final class Flight implements Runnable {
     }
 
     /** Records that this engine has claimed the work and sends its commands through this runner. */
-    synchronized void begun(String rootId, TranscribingRunner runner) {
-        this.rootId = rootId;
+    synchronized void begun(String runId, TranscribingRunner runner) {
+        this.runId = runId;
         this.runner = runner;
         if (cancelled) {
             runner.cancel();
@@ -52,12 +52,12 @@ final class Flight implements Runnable {
     }
 
     /** Whether the work has begun and belongs to this run. */
-    synchronized boolean worksFor(String rootId) {
-        return rootId.equals(this.rootId);
+    synchronized boolean worksFor(String runId) {
+        return runId.equals(this.runId);
     }
 
     synchronized boolean hasBegun() {
-        return rootId != null;
+        return runId != null;
     }
 
     /** Blocks further commands and interrupts the thread. */

@@ -72,7 +72,7 @@ final class Flights {
 
     private boolean isBlockedHere(WorkItem item) {
         return flights.values().stream()
-                .anyMatch(other -> other.worksFor(item.rootId()) && (!item.movesToken() || other.isCancelled()));
+                .anyMatch(other -> other.worksFor(item.runId()) && (!item.movesToken() || other.isCancelled()));
     }
 
     /** Cancels the flights whose rows this engine has lost, and requeues the rows at which no engine works. */

@@ -89,7 +89,7 @@ public final class HeldActs {
 
     private JdbcClient.StatementSpec statement(String sql, Assignment assignment, Target target, String job) {
         return jdbc.sql(sql)
-                .param("root", assignment.rootId())
+                .param("root", assignment.runId())
                 .param("work", assignment.workId())
                 .param("node", target.node())
                 .param("job", Sha256.of(job));

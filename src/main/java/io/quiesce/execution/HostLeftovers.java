@@ -39,9 +39,9 @@ final class HostLeftovers {
     }
 
     /** At the first step of a run in this JVM, removes the files of the steps that another JVM finished. */
-    void removeInheritedFiles(String rootId) {
-        if (runs.meet(rootId)) {
-            forget(transcript.forgettableActs(rootId));
+    void removeInheritedFiles(String runId) {
+        if (runs.meet(runId)) {
+            forget(transcript.forgettableActs(runId));
             runs.forgetWhatIsOver(rows::goingOn);
         }
     }
@@ -57,9 +57,9 @@ final class HostLeftovers {
 
     /** Ends what a cancelled step, such as a drain's last sample, still runs on hosts. It could disturb this step. */
     void endOvertaken(WorkItem item, TranscribingRunner runner) {
-        for (Target node : runner.endOvertaken(runs.stopsTried(item.rootId()), everywhere)) {
+        for (Target node : runner.endOvertaken(runs.stopsTried(item.runId()), everywhere)) {
             transcript.note(
-                    item.rootId(),
+                    item.runId(),
                     "%s: what a step that was overtaken began there may go on; it could not be ended before %s."
                             .formatted(node.node(), item.step()));
         }

@@ -70,7 +70,7 @@ public final class SentChanges {
 
     private List<Recorded> recorded(Assignment assignment, Target target, Command change) {
         return jdbc.sql(SENT_BY_WORK)
-                .param("root", assignment.rootId())
+                .param("root", assignment.runId())
                 .param("work", assignment.workId())
                 .param("node", target.node())
                 .param("id", "%." + change.id())

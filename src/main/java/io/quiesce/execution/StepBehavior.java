@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepBehavior extends AbstractBpmnActivityBehavior {
 
-    private static final int LONGEST_INPUT = 4000;
+    private static final int MAX_INPUT = 4000;
 
     private final String bean;
     private final Set<String> ofTask;
@@ -81,7 +81,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
             Object value = ofTask.contains(name) ? execution.getVariableLocal(name) : execution.getVariable(name);
             if (value instanceof String || value instanceof Number || value instanceof Boolean) {
                 String text = value.toString();
-                if (text.length() <= LONGEST_INPUT) {
+                if (text.length() <= MAX_INPUT) {
                     inputs.put(name, text);
                 }
             }

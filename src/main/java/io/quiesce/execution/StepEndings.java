@@ -56,7 +56,7 @@ final class StepEndings {
         boolean outage = DatabaseTrouble.of(problem).isPresent();
         if (outage || (TransientErrors.isTransient(problem) && hasTriesLeft(item))) {
             String why = DatabaseTrouble.describe(problem);
-            log.warn("step {} of run {} is tried again: {}", item.step(), item.rootId(), why);
+            log.warn("step {} of run {} is tried again: {}", item.step(), item.runId(), why);
             // an outage is not the step's fault: it uses up no try, so no person is asked
             return outage ? putOff(item, settings.heartbeat(), item.tries()) : backOff(item);
         }
@@ -65,11 +65,11 @@ final class StepEndings {
     }
 
     private void markBroken(WorkItem item, Throwable problem) {
-        log.error("step {} of run {} is broken", item.step(), item.rootId(), problem);
+        log.error("step {} of run {} is broken", item.step(), item.runId(), problem);
         if (tokens.markStuck(item, WorkState.RUNNING, problem) && !item.movesToken()) {
             // this work has no task in the diagram that could show an incident
             transcript.note(
-                    item.rootId(),
+                    item.runId(),
                     "%s is broken and waits for a person (work %s): %s".formatted(item.step(), item.id(), problem));
         }
     }

@@ -56,16 +56,16 @@ final class StepRunner {
      * @return the pause after which the work is due again, if it was postponed
      */
     Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
-        leftovers.removeInheritedFiles(item.rootId());
+        leftovers.removeInheritedFiles(item.runId());
         TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
-        flight.begun(item.rootId(), runner);
+        flight.begun(item.runId(), runner);
         Outcome outcome;
         try {
             outcome = runFenced(item, runner);
         } catch (StepRefused refused) {
             outcome = Outcome.failed(refused.failure());
         } catch (Superseded superseded) {
-            log.warn("step {} of run {}: {}", item.step(), item.rootId(), superseded.getMessage());
+            log.warn("step {} of run {}: {}", item.step(), item.runId(), superseded.getMessage());
             return Optional.empty();
         } catch (RuntimeException | Error e) {
             return abandoned.getAsBoolean() ? Optional.empty() : endings.settleThrown(item, e);

@@ -92,7 +92,7 @@ final class Tokens {
         }
         Optional<String> execution = execution(item.instanceId(), waiting);
         if (execution.isEmpty()) {
-            log.info("step {} of run {} ended after it was overtaken", item.step(), item.rootId());
+            log.info("step {} of run {} ended after it was overtaken", item.step(), item.runId());
             return;
         }
         String outcome = item.outcome();

@@ -18,23 +18,23 @@ final class VisitedRuns {
     private final Map<String, Set<String>> tried = new ConcurrentHashMap<>();
 
     /** Registers a run. Returns true if it is new. */
-    boolean meet(String rootId) {
-        return tried.putIfAbsent(rootId, ConcurrentHashMap.newKeySet()) == null;
+    boolean meet(String runId) {
+        return tried.putIfAbsent(runId, ConcurrentHashMap.newKeySet()) == null;
     }
 
     /** Returns the live set of acts that this JVM has tried to stop. Callers add to it. */
-    Set<String> stopsTried(String rootId) {
-        return tried.computeIfAbsent(rootId, run -> ConcurrentHashMap.newKeySet());
+    Set<String> stopsTried(String runId) {
+        return tried.computeIfAbsent(runId, run -> ConcurrentHashMap.newKeySet());
     }
 
-    Set<String> rootIds() {
+    Set<String> runIds() {
         return Set.copyOf(tried.keySet());
     }
 
     /** Forgets the runs that have ended. {@code goingOn} filters a set of run ids down to the active runs. */
     void forgetWhatIsOver(UnaryOperator<Set<String>> goingOn) {
-        Set<String> known = rootIds();
+        Set<String> known = runIds();
         Set<String> active = goingOn.apply(known);
-        known.stream().filter(rootId -> !active.contains(rootId)).forEach(tried::remove);
+        known.stream().filter(runId -> !active.contains(runId)).forEach(tried::remove);
     }
 }

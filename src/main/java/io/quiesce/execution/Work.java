@@ -35,7 +35,7 @@ public final class Work {
     private final WorkRows rows;
     private final Workers workers;
     private final Tokens tokens;
-    private final Chores chores;
+    private final ScheduledTasks scheduledTasks;
     private final StepCatalogue catalogue;
     private final ObjectProvider<IdentityService> identity;
     private final Clock clock;
@@ -44,14 +44,14 @@ public final class Work {
             WorkRows rows,
             Workers workers,
             Tokens tokens,
-            Chores chores,
+            ScheduledTasks scheduledTasks,
             StepCatalogue catalogue,
             ObjectProvider<IdentityService> identity,
             Clock clock) {
         this.rows = rows;
         this.workers = workers;
         this.tokens = tokens;
-        this.chores = chores;
+        this.scheduledTasks = scheduledTasks;
         this.catalogue = catalogue;
         this.identity = identity;
         this.clock = clock;
@@ -74,16 +74,16 @@ public final class Work {
 
     /** Queues a piece of work in Camunda's transaction. The work starts after the commit. */
     void begin(ExecutionEntity entity, @Nullable String activityInstanceId, String bean, Map<String, String> inputs) {
-        String rootId = entity.getRootProcessInstanceId();
+        String runId = entity.getRootProcessInstanceId();
         WorkItem item = new WorkItem(
                 UUID.randomUUID().toString(),
-                rootId,
+                runId,
                 entity.getProcessInstanceId(),
                 activityInstanceId,
                 entity.getProcessDefinition().getKey(),
                 entity.getActivityId(),
                 bean,
-                starterOf(rootId),
+                starterOf(runId),
                 inputs,
                 WorkState.QUEUED,
                 0,
@@ -100,11 +100,11 @@ public final class Work {
      *
      * @param bean the step to run
      */
-    public void beginBeside(String rootId, String runbook, String bean, String person) {
-        if (rows.openForRun(rootId, bean)) {
+    public void beginBeside(String runId, String runbook, String bean, String person) {
+        if (rows.openForRun(runId, bean)) {
             return;
         }
-        WorkItem item = WorkItem.beside(rootId, runbook, bean, person, Instant.now(clock));
+        WorkItem item = WorkItem.beside(runId, runbook, bean, person, Instant.now(clock));
         rows.insert(item);
         if (Context.getCommandContext() != null) {
             afterCommit(() -> workers.submit(item.id()));
@@ -124,17 +124,17 @@ public final class Work {
 
     /** Returns the database problem that holds up all runs; empty if this engine knows of none. */
     public Optional<String> trouble() {
-        return chores.databaseTrouble();
+        return scheduledTasks.databaseTrouble();
     }
 
     /** Whether a step of the run is overdue because all worker threads of this engine are busy. */
-    public boolean waitsForTurn(String rootId) {
-        return workers.areOverloaded() && rows.isDueFor(rootId, UNNOTICED);
+    public boolean waitsForTurn(String runId) {
+        return workers.areOverloaded() && rows.isDueFor(runId, UNNOTICED);
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. */
-    public boolean isOpenBeside(String rootId, String bean) {
-        return rows.openForRun(rootId, bean);
+    public boolean isOpenBeside(String runId, String bean) {
+        return rows.openForRun(runId, bean);
     }
 
     /** Cancels the unfinished work of a task that the token is leaving. Its thread is interrupted after the commit. */
@@ -164,18 +164,18 @@ public final class Work {
     }
 
     /** Whether broken work of the run waits for a person: a step, or the clean-up after a deletion. */
-    public boolean isStuck(String rootId) {
-        return !rows.stuckOf(rootId).isEmpty();
+    public boolean isStuck(String runId) {
+        return !rows.stuckOf(runId).isEmpty();
     }
 
     /** {@link #retry Retries} all that is stuck in a run. */
-    public void retryAll(String rootId) {
-        rows.stuckOf(rootId).forEach(this::retry);
+    public void retryAll(String runId) {
+        rows.stuckOf(runId).forEach(this::retry);
     }
 
     /** Cancels a run's stuck work outside the diagram, once a person has done it by hand. False if there is none. */
-    public boolean giveUpBeside(String rootId) {
-        return rows.cancelStuckBeside(rootId);
+    public boolean giveUpBeside(String runId) {
+        return rows.cancelStuckBeside(runId);
     }
 
     private static void afterCommit(Runnable action) {
@@ -184,10 +184,10 @@ public final class Work {
                 .addTransactionListener(TransactionState.COMMITTED, context -> action.run());
     }
 
-    private static String starterOf(String rootId) {
+    private static String starterOf(String runId) {
         // this lookup also works in the run's first transaction, and ignores the current user's permissions
         HistoricProcessInstanceEntity root =
-                Context.getCommandContext().getHistoricProcessInstanceManager().findHistoricProcessInstance(rootId);
+                Context.getCommandContext().getHistoricProcessInstanceManager().findHistoricProcessInstance(runId);
         return root == null || root.getStartUserId() == null ? "" : root.getStartUserId();
     }
 }

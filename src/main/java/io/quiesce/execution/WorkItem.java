@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record WorkItem(
         String id,
-        String rootId,
+        String runId,
         String instanceId,
         @Nullable String activityInstanceId,
         String runbook,
@@ -34,10 +34,10 @@ record WorkItem(
         @Nullable String outcome) {
 
     /** Returns new work that belongs to a run, but to no task of its diagram. */
-    static WorkItem beside(String rootId, String runbook, String bean, String person, Instant due) {
+    static WorkItem beside(String runId, String runbook, String bean, String person, Instant due) {
         String id = UUID.randomUUID().toString();
         return new WorkItem(
-                id, rootId, rootId, null, runbook, bean, bean, person, Map.of(), WorkState.QUEUED, 0, 0, due, null);
+                id, runId, runId, null, runbook, bean, bean, person, Map.of(), WorkState.QUEUED, 0, 0, due, null);
     }
 
     boolean movesToken() {
@@ -45,10 +45,10 @@ record WorkItem(
     }
 
     Origin origin() {
-        return new Origin(rootId, id, step, person);
+        return new Origin(runId, id, step, person);
     }
 
     Assignment assignment(CommandRunner runner) {
-        return new Assignment(rootId, id, step, person, inputs, round, createdAt, runner);
+        return new Assignment(runId, id, step, person, inputs, round, createdAt, runner);
     }
 }

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 final class WorkRows {
 
     private static final String OPEN = "('QUEUED', 'RUNNING', 'ENDED', 'STUCK')";
-    private static final int LONGEST_PROBLEM = 4000;
+    private static final int MAX_PROBLEM = 4000;
 
     /** One round of a piece of work. */
     record WorkRound(String id, int round) {}
@@ -48,7 +48,7 @@ final class WorkRows {
                     person, inputs, state, due_at, round, created_at)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'QUEUED', ?, 0, ?)""";
         jdbc.sql(sql)
-                .params(item.id(), item.rootId(), item.instanceId(), item.activityInstanceId())
+                .params(item.id(), item.runId(), item.instanceId(), item.activityInstanceId())
                 .params(item.runbook(), item.step(), item.bean(), item.person())
                 .params(Json.write(item.inputs()), created, created)
                 .update();
@@ -115,7 +115,7 @@ final class WorkRows {
     /** Also replaces zero bytes, which PostgreSQL cannot store in text. */
     private static String cut(String problem) {
         String storable = problem.replace('\0', '\uFFFD');
-        return storable.length() <= LONGEST_PROBLEM ? storable : storable.substring(0, LONGEST_PROBLEM);
+        return storable.length() <= MAX_PROBLEM ? storable : storable.substring(0, MAX_PROBLEM);
     }
 
     /** Resets a stuck row to ENDED if it has an outcome, or else to QUEUED. Returns false if it is not stuck. */
@@ -128,17 +128,17 @@ final class WorkRows {
         return statement(sql, now(), id).update() == 1;
     }
 
-    List<String> stuckOf(String rootId) {
-        return ids("select id from work where root_id = ? and state = 'STUCK' order by created_at", rootId);
+    List<String> stuckOf(String runId) {
+        return ids("select id from work where root_id = ? and state = 'STUCK' order by created_at", runId);
     }
 
     /** Returns whether any row was cancelled. */
-    boolean cancelStuckBeside(String rootId) {
+    boolean cancelStuckBeside(String runId) {
         String sql =
                 """
                 update work set state = 'CANCELLED', ended_at = ?
                 where root_id = ? and activity_instance_id is null and state = 'STUCK'""";
-        return statement(sql, now(), rootId).update() > 0;
+        return statement(sql, now(), runId).update() > 0;
     }
 
     void cancel(String id) {
@@ -169,23 +169,23 @@ final class WorkRows {
     }
 
     /** Whether the run has unfinished work for this bean outside its diagram. Stuck work counts as unfinished. */
-    boolean openForRun(String rootId, String bean) {
+    boolean openForRun(String runId, String bean) {
         String sql =
                 """
                 select count(*) from work
                 where root_id = ? and bean = ? and activity_instance_id is null and state in %s"""
                         .formatted(OPEN);
-        return countsAny(statement(sql, rootId, bean));
+        return countsAny(statement(sql, runId, bean));
     }
 
     /** Returns the runs that are active in Camunda or have unfinished work, such as the clean-up after a deletion. */
-    Set<String> goingOn(Set<String> rootIds) {
+    Set<String> goingOn(Set<String> runIds) {
         String sql =
                 """
                 select ROOT_PROC_INST_ID_ from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ in (:roots)
                 union select root_id from work where root_id in (:roots) and state in %s"""
                         .formatted(OPEN);
-        return jdbc.sql(sql).param("roots", rootIds).query(String.class).set();
+        return jdbc.sql(sql).param("roots", runIds).query(String.class).set();
     }
 
     List<String> due(int limit) {
@@ -193,9 +193,9 @@ final class WorkRows {
     }
 
     /** Whether the run has queued work that has been due for at least this long. */
-    boolean isDueFor(String rootId, Duration time) {
+    boolean isDueFor(String runId, Duration time) {
         String sql = "select count(*) from work where root_id = ? and state = 'QUEUED' and due_at <= ?";
-        return countsAny(statement(sql, rootId, now().minus(time)));
+        return countsAny(statement(sql, runId, now().minus(time)));
     }
 
     /** Returns the work that ended at least this long ago and whose token has not moved. */
@@ -257,7 +257,7 @@ final class WorkRows {
                 select count(*) from work w join engine e on e.name = w.owner
                 where w.root_id = ? and w.id <> ? and w.owner <> ? and w.state in %s and e.heartbeat >= %s"""
                         .formatted(states, EngineRows.ago(silence));
-        return countsAny(statement(sql, item.rootId(), item.id(), owner));
+        return countsAny(statement(sql, item.runId(), item.id(), owner));
     }
 
     /** Returns the cancelled work that this engine has not yet released with {@link #leave}. */

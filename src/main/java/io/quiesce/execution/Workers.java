@@ -2,7 +2,7 @@ package io.quiesce.execution;
 
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.database.DatabaseTrouble;
-import io.quiesce.execution.Chores.Chore;
+import io.quiesce.execution.ScheduledTasks.Chore;
 import io.quiesce.execution.engines.WorkSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,17 +29,23 @@ final class Workers implements SmartLifecycle {
     private final Flights flights;
     private final StepRunner runner;
     private final Tokens tokens;
-    private final Chores chores;
+    private final ScheduledTasks scheduledTasks;
     private final ExecutorService threads;
     private volatile boolean ready;
     private volatile boolean stopping;
 
-    Workers(WorkRows rows, Flights flights, StepRunner runner, Tokens tokens, Chores chores, WorkSettings settings) {
+    Workers(
+            WorkRows rows,
+            Flights flights,
+            StepRunner runner,
+            Tokens tokens,
+            ScheduledTasks scheduledTasks,
+            WorkSettings settings) {
         this.rows = rows;
         this.flights = flights;
         this.runner = runner;
         this.tokens = tokens;
-        this.chores = chores;
+        this.scheduledTasks = scheduledTasks;
         this.threads = Executors.newFixedThreadPool(settings.steps(), DaemonThreads.named("work"));
     }
 
@@ -84,7 +90,7 @@ final class Workers implements SmartLifecycle {
     private void run(Flight flight, WorkItem item) {
         Optional<Duration> pause = runner.run(flight, item, () -> stopping || flight.isCancelled());
         try {
-            pause.ifPresent(delay -> chores.runAfter(delay, () -> submit(item.id())));
+            pause.ifPresent(delay -> scheduledTasks.runAfter(delay, () -> submit(item.id())));
         } catch (RejectedExecutionException closing) {
             log.debug("work {} is left for the next start", item.id());
         }
@@ -99,7 +105,7 @@ final class Workers implements SmartLifecycle {
     /** Polls at once, so that work which waited for a cancelled step starts without delay. */
     private void pollAtOnce() {
         try {
-            chores.runOnce(Chore.POLL, this::poll);
+            scheduledTasks.runOnce(Chore.POLL, this::poll);
         } catch (RejectedExecutionException closing) {
             log.debug("this engine ends");
         }
@@ -130,7 +136,7 @@ final class Workers implements SmartLifecycle {
     @Override
     public void stop() {
         stopping = true;
-        chores.stop();
+        scheduledTasks.stop();
         threads.shutdownNow();
         try {
             if (!threads.awaitTermination(FAREWELL.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -8,21 +8,21 @@ import java.util.regex.Pattern;
 /**
  * The software that a cluster runs, and the inventory rules for such a cluster.
  *
- * @param word the stack's name in the inventory, and the prefix of its runbook ids
+ * @param id the stack's name in the inventory, and the prefix of its runbook ids
  * @param name the display name
  * @param roles the allowed roles; empty if any role is allowed
  * @param usualRole the default role of a node; empty if the inventory must name a role
  * @param neededRole a role that at least one node must have
- * @param apart the start form does not offer a node that has only these roles
+ * @param hiddenRoles the start form does not offer a node that has only these roles
  * @param lists the keys of the stack-specific lists that a cluster may have, such as {@code vpools}
  */
 public record Stack(
-        String word,
+        String id,
         String name,
         List<Role> roles,
         Optional<Role> usualRole,
         Optional<Role> neededRole,
-        Set<Role> apart,
+        Set<Role> hiddenRoles,
         Set<String> lists) {
 
     public static final String EXPECTED = "a word of lower-case letters, digits and hyphens";
@@ -30,11 +30,11 @@ public record Stack(
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
     public Stack {
-        if (!isWord(word)) {
-            throw new IllegalArgumentException("the stack is '%s', expected %s".formatted(word, EXPECTED));
+        if (!isWord(id)) {
+            throw new IllegalArgumentException("the stack is '%s', expected %s".formatted(id, EXPECTED));
         }
         roles = List.copyOf(roles);
-        apart = Set.copyOf(apart);
+        hiddenRoles = Set.copyOf(hiddenRoles);
         lists = Set.copyOf(lists);
     }
 
@@ -49,11 +49,11 @@ public record Stack(
 
     /** Whether the runbook belongs to this stack: its id begins with the stack's word and a hyphen. */
     public boolean isOf(String runbook) {
-        return runbook.startsWith(word + "-");
+        return runbook.startsWith(id + "-");
     }
 
     /** Whether one runbook id could match both stacks. */
-    public boolean isMistakenFor(Stack other) {
-        return isOf(other.word()) || other.isOf(word);
+    public boolean overlaps(Stack other) {
+        return isOf(other.id()) || other.isOf(id);
     }
 }

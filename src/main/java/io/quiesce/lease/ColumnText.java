@@ -3,11 +3,11 @@ package io.quiesce.lease;
 /** Fits a text that a host has reported into a column. */
 final class ColumnText {
 
-    private static final int LONGEST = 255;
+    private static final int MAX_LENGTH = 255;
 
     private ColumnText() {}
 
     static String cut(String text) {
-        return text.substring(0, Math.min(text.length(), LONGEST));
+        return text.substring(0, Math.min(text.length(), MAX_LENGTH));
     }
 }

@@ -103,20 +103,20 @@ public final class Controllers {
     }
 
     /** Stores each node's power state just before a run switches one, replacing the run's earlier snapshot. */
-    public void keepBefore(String rootId, Map<String, String> power) {
+    public void keepBefore(String runId, Map<String, String> power) {
         transcript.write(() -> {
-            jdbc.sql("delete from power_before where root_id = ?").param(rootId).update();
+            jdbc.sql("delete from power_before where root_id = ?").param(runId).update();
             power.forEach((node, state) -> jdbc.sql("insert into power_before (root_id, node, power) values (?, ?, ?)")
-                    .params(rootId, node, state)
+                    .params(runId, node, state)
                     .update());
         });
     }
 
     /** Returns the snapshot stored by {@link #keepBefore}; empty if there is none or it was cleared. */
-    public Map<String, String> before(String rootId) {
+    public Map<String, String> before(String runId) {
         Map<String, String> power = new TreeMap<>();
         jdbc.sql("select node, power from power_before where root_id = ?")
-                .param(rootId)
+                .param(runId)
                 .query(row -> {
                     power.put(row.getString("node"), row.getString("power"));
                 });

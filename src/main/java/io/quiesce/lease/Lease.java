@@ -7,7 +7,7 @@ import java.util.Map;
  * The right of one run to do maintenance on one cluster.
  *
  * @param cluster the cluster's name in the inventory
- * @param rootId the run: its root process instance id
+ * @param runId the run: its root process instance id
  * @param runbook the runbook's process id
  * @param person who started the run
  * @param reason why, in the person's words
@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public record Lease(
         String cluster,
-        String rootId,
+        String runId,
         String runbook,
         String person,
         String reason,

@@ -1,6 +1,6 @@
 package io.quiesce.lease;
 
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 
 /** Another run holds the cluster. The message is for the person who tried to start a run. */
 public final class LeaseHeld extends RuntimeException {
@@ -13,7 +13,7 @@ public final class LeaseHeld extends RuntimeException {
 
     private LeaseHeld(Lease held, String name, String advice) {
         super("Cluster %s is held by the run '%s' (%s), which %s started on %s. %s"
-                .formatted(held.cluster(), name, held.rootId(), held.person(), Moments.text(held.takenAt()), advice));
+                .formatted(held.cluster(), name, held.runId(), held.person(), TimeFormat.text(held.takenAt()), advice));
     }
 
     /** For a holder that has ended, but whose commands may still take effect. */

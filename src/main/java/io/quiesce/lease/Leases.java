@@ -41,11 +41,11 @@ public final class Leases {
             refusalBy(held).ifPresent(refusal -> {
                 throw refusal;
             });
-            release(held.rootId());
+            release(held.runId());
             transcript.note(
-                    lease.rootId(),
+                    lease.runId(),
                     "The lease on %s was taken over from the run %s of %s, which no longer exists."
-                            .formatted(held.cluster(), held.rootId(), held.person()));
+                            .formatted(held.cluster(), held.runId(), held.person()));
         }
         try {
             insert(lease);
@@ -56,10 +56,10 @@ public final class Leases {
 
     /** Returns why a lease keeps other runs out; empty if its run is gone and has left nothing behind. */
     Optional<LeaseHeld> refusalBy(Lease held) {
-        if (isEffectUnknown(held.rootId())) {
+        if (isEffectUnknown(held.runId())) {
             return Optional.of(LeaseHeld.effectUnknown(held, runbookName(held.runbook())));
         }
-        return runExists(held.rootId()) || isIn(held.rootId(), "cleaning")
+        return runExists(held.runId()) || isIn(held.runId(), "cleaning")
                 ? Optional.of(new LeaseHeld(held, runbookName(held.runbook())))
                 : Optional.empty();
     }
@@ -69,7 +69,7 @@ public final class Leases {
                         """
                         insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)
                         values (?, ?, ?, ?, ?, ?, ?, 'held')""")
-                .params(lease.cluster(), lease.rootId(), lease.runbook(), lease.person(), lease.reason())
+                .params(lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
                 .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
                 .update();
     }
@@ -88,26 +88,26 @@ public final class Leases {
      *
      * @throws IllegalStateException if the run holds none: then it may not act
      */
-    public Lease ofRun(String rootId) {
-        return ofRunIfAny(rootId)
+    public Lease ofRun(String runId) {
+        return ofRunIfAny(runId)
                 .orElseThrow(() -> new IllegalStateException(
-                        "the run %s holds no lease, so it may not act on any cluster".formatted(rootId)));
+                        "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
     }
 
-    public Optional<Lease> ofRunIfAny(String rootId) {
-        return select("select * from lease where root_id = ?", rootId).optional();
+    public Optional<Lease> ofRunIfAny(String runId) {
+        return select("select * from lease where root_id = ?", runId).optional();
     }
 
     /** Gives the cluster back; nothing happens if the run holds none. */
-    public void release(String rootId) {
+    public void release(String runId) {
         transcript.write(() ->
-                jdbc.sql("delete from lease where root_id = ?").param(rootId).update());
+                jdbc.sql("delete from lease where root_id = ?").param(runId).update());
     }
 
     /** Keeps the lease of a deleted run during its clean-up. */
-    public void keepForCleaning(String rootId) {
+    public void keepForCleaning(String runId) {
         jdbc.sql("update lease set state = 'cleaning' where root_id = ?")
-                .param(rootId)
+                .param(runId)
                 .update();
     }
 
@@ -115,15 +115,15 @@ public final class Leases {
      * Keeps the lease after the run has ended, because its last commands may still take effect. Only an administrator
      * can release it, through {@link #free}.
      */
-    public void keepAsEffectUnknown(String rootId) {
+    public void keepAsEffectUnknown(String runId) {
         transcript.write(() -> jdbc.sql("update lease set state = 'unknown' where root_id = ?")
-                .param(rootId)
+                .param(runId)
                 .update());
     }
 
     /** Whether the run's lease is kept because its commands may still take effect. */
-    public boolean isEffectUnknown(String rootId) {
-        return isIn(rootId, "unknown");
+    public boolean isEffectUnknown(String runId) {
+        return isIn(runId, "unknown");
     }
 
     /**
@@ -133,25 +133,25 @@ public final class Leases {
      * @param reason what was seen there
      * @return whether there was such a lease
      */
-    public boolean free(String rootId, String person, String reason) {
-        if (!isEffectUnknown(rootId)) {
+    public boolean free(String runId, String person, String reason) {
+        if (!isEffectUnknown(runId)) {
             return false;
         }
-        release(rootId);
-        transcript.note(rootId, person, "%s looked at the cluster and gave it back: %s".formatted(person, reason));
+        release(runId);
+        transcript.note(runId, person, "%s looked at the cluster and gave it back: %s".formatted(person, reason));
         return true;
     }
 
-    private boolean isIn(String rootId, String state) {
+    private boolean isIn(String runId, String state) {
         String sql = "select count(*) from lease where root_id = ? and state = ?";
-        return jdbc.sql(sql).params(rootId, state).query(Long.class).single() > 0;
+        return jdbc.sql(sql).params(runId, state).query(Long.class).single() > 0;
     }
 
     /** Whether the engine still has the run. A lease can outlive its run. */
-    public boolean runExists(String rootId) {
+    public boolean runExists(String runId) {
         // the engine's own query would hide the runs that the caller may not see
         String sql = "select count(*) from ACT_RU_EXECUTION where ID_ = ?";
-        return jdbc.sql(sql).param(rootId).query(Long.class).single() > 0;
+        return jdbc.sql(sql).param(runId).query(Long.class).single() > 0;
     }
 
     private String runbookName(String runbook) {

@@ -28,45 +28,45 @@ public final class NodeMachines {
     }
 
     /** Replaces the machines that a run saw. The approved machines stay in force until the next approval. */
-    public void keep(String rootId, String cluster, Collection<NodeMachine> seen) {
-        transcript.write(() -> replace(rootId, cluster, seen));
+    public void keep(String runId, String cluster, Collection<NodeMachine> seen) {
+        transcript.write(() -> replace(runId, cluster, seen));
     }
 
     /** An approved row holds the new sighting in its {@code seen_} columns; any other row is written anew. */
-    private void replace(String rootId, String cluster, Collection<NodeMachine> seen) {
+    private void replace(String runId, String cluster, Collection<NodeMachine> seen) {
         jdbc.sql("update machine set seen_id = null, seen_name = null where root_id = ?")
-                .param(rootId)
+                .param(runId)
                 .update();
         jdbc.sql("delete from machine where root_id = ? and approved_at is null")
-                .param(rootId)
+                .param(runId)
                 .update();
         for (NodeMachine machine : seen) {
             int updated = jdbc.sql("update machine set seen_id = ?, seen_name = ? where root_id = ? and node = ?")
-                    .params(machine.id(), machine.name(), rootId, machine.node())
+                    .params(machine.id(), machine.name(), runId, machine.node())
                     .update();
             if (updated == 0) {
                 jdbc.sql("insert into machine (root_id, cluster, node, machine_id, own_name) values (?, ?, ?, ?, ?)")
-                        .params(rootId, cluster, machine.node(), machine.id(), machine.name())
+                        .params(runId, cluster, machine.node(), machine.id(), machine.name())
                         .update();
             }
         }
     }
 
     /** Marks the machines that the run saw last as approved. */
-    public void approve(String rootId) {
+    public void approve(String runId) {
         transcript.write(() -> jdbc.sql(
                         """
                         update machine set
                             machine_id = coalesce(seen_id, machine_id), own_name = coalesce(seen_name, own_name),
                             approved_at = ?
                         where root_id = ?""")
-                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), rootId)
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), runId)
                 .update());
     }
 
     /** Returns the machines approved in this run, by node. */
-    public Map<String, NodeMachine> of(String rootId) {
-        return byNode("select * from machine where root_id = ? and approved_at is not null", rootId);
+    public Map<String, NodeMachine> of(String runId) {
+        return byNode("select * from machine where root_id = ? and approved_at is not null", runId);
     }
 
     /** Returns the most recently approved machine of each node, across all runs. */

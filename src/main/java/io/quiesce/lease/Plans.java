@@ -34,11 +34,11 @@ public final class Plans {
      *
      * @param survey the bean name of the step that made the plan
      */
-    public void keep(String rootId, String cluster, String hash, String body, String survey) {
-        transcript.write(() -> replace(rootId, cluster, hash, body, survey));
+    public void keep(String runId, String cluster, String hash, String body, String survey) {
+        transcript.write(() -> replace(runId, cluster, hash, body, survey));
     }
 
-    private void replace(String rootId, String cluster, String hash, String body, String survey) {
+    private void replace(String runId, String cluster, String hash, String body, String survey) {
         OffsetDateTime now = Instant.now(clock).atOffset(ZoneOffset.UTC);
         // one statement, since an engine can be killed between two
         int replaced = jdbc.sql(
@@ -49,28 +49,28 @@ public final class Plans {
                             approved_by = null, approved_at = null,
                             cluster = ?, hash = ?, body = ?, made_at = ?, survey = ?
                         where root_id = ?""")
-                .params(cluster, hash, body, now, survey, rootId)
+                .params(cluster, hash, body, now, survey, runId)
                 .update();
         if (replaced == 0) {
             jdbc.sql("insert into plan (root_id, cluster, hash, body, made_at, survey) values (?, ?, ?, ?, ?, ?)")
-                    .params(rootId, cluster, hash, body, now, survey)
+                    .params(runId, cluster, hash, body, now, survey)
                     .update();
         }
     }
 
-    public Optional<StoredPlan> of(String rootId) {
+    public Optional<StoredPlan> of(String runId) {
         return jdbc.sql("select * from plan where root_id = ?")
-                .param(rootId)
+                .param(runId)
                 .query(Plans::read)
                 .optional();
     }
 
     /** Returns the approver of each run's current plan, by run id. Runs without an approval are omitted. */
-    public Map<String, String> approvers(Collection<String> rootIds) {
+    public Map<String, String> approvers(Collection<String> runIds) {
         Map<String, String> approvers = new HashMap<>();
-        if (!rootIds.isEmpty()) {
+        if (!runIds.isEmpty()) {
             jdbc.sql("select root_id, approved_by from plan where root_id in (:ids) and approved_by is not null")
-                    .param("ids", rootIds)
+                    .param("ids", runIds)
                     .query(row -> {
                         approvers.put(row.getString(1), row.getString(2));
                     });
@@ -91,9 +91,9 @@ public final class Plans {
     }
 
     /** Writes down that a person agreed to the plan of a run as it is now. */
-    public void approve(String rootId, String person) {
+    public void approve(String runId, String person) {
         transcript.write(() -> jdbc.sql("update plan set approved_by = ?, approved_at = ? where root_id = ?")
-                .params(person, Instant.now(clock).atOffset(ZoneOffset.UTC), rootId)
+                .params(person, Instant.now(clock).atOffset(ZoneOffset.UTC), runId)
                 .update());
     }
 }

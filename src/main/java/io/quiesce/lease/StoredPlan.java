@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the last plan approved before this one was made; null if there is none
  */
 public record StoredPlan(
-        String rootId,
+        String runId,
         String hash,
         String body,
         Instant madeAt,

@@ -21,15 +21,15 @@ class WatchConfiguration {
     }
 
     @Bean
-    Figures figures(
+    Gauges figures(
             PrometheusRegistry registry,
-            Counting counting,
+            CountQueries counting,
             Inventory inventory,
             NotDeployed notDeployed,
             Presence presence,
             Clock clock) {
-        Figures figures =
-                new Figures(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
+        Gauges figures =
+                new Gauges(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
         registry.register(figures);
         return figures;
     }

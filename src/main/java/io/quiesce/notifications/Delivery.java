@@ -82,7 +82,7 @@ final class Delivery implements DisposableBean {
     }
 
     @Scheduled(fixedDelay = 1000)
-    void look() {
+    void poll() {
         if (!ready) {
             return;
         }
@@ -91,7 +91,7 @@ final class Delivery implements DisposableBean {
                 rows.takeBack(engine);
                 requeuedAfterStart = true;
             }
-            matters.look();
+            matters.poll();
             rows.takeOver();
             Map<Optional<Webhook>, List<QueuedNotice>> due = rows.due(Instant.now(clock)).stream()
                     .collect(Collectors.groupingBy(

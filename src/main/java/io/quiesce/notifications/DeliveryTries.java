@@ -2,9 +2,9 @@ package io.quiesce.notifications;
 
 import io.quiesce.execution.engines.WorkSettings;
 import io.quiesce.notifications.NoticeRows.QueuedNotice;
-import io.quiesce.notifications.channels.Courier;
 import io.quiesce.notifications.channels.NotDelivered;
 import io.quiesce.notifications.channels.NoticeSettings;
+import io.quiesce.notifications.channels.NotificationSender;
 import io.quiesce.notifications.channels.Receipt;
 import io.quiesce.notifications.message.Wording;
 import io.quiesce.transcript.Transcript;
@@ -24,10 +24,10 @@ final class DeliveryTries {
 
     private static final Logger log = LoggerFactory.getLogger(DeliveryTries.class);
     /** With the default pauses, these tries take about a day. */
-    private static final int MOST_TRIES = 30;
+    private static final int MAX_TRIES = 30;
 
     private final NoticeRows rows;
-    private final Courier courier;
+    private final NotificationSender sender;
     private final Transcript transcript;
     private final NoticeSettings settings;
     private final String engine;
@@ -36,14 +36,14 @@ final class DeliveryTries {
 
     DeliveryTries(
             NoticeRows rows,
-            Courier courier,
+            NotificationSender sender,
             Transcript transcript,
             NoticeSettings settings,
             WorkSettings work,
             TransactionTemplate transaction,
             Clock clock) {
         this.rows = rows;
-        this.courier = courier;
+        this.sender = sender;
         this.transcript = transcript;
         this.settings = settings;
         this.engine = work.engine();
@@ -75,7 +75,7 @@ final class DeliveryTries {
     private void deliver(QueuedNotice queued) throws NotDelivered {
         if (rows.claim(queued, engine)) {
             String id = "notice-%d-%s".formatted(queued.no(), queued.notice().subject());
-            Receipt receipt = courier.send(queued.route(), queued.notice(), id, queued.deferredTo());
+            Receipt receipt = sender.send(queued.route(), queued.notice(), id, queued.deferredTo());
             transaction.executeWithoutResult(status -> recordReceipt(queued, receipt));
         }
     }
@@ -96,7 +96,7 @@ final class DeliveryTries {
         // the last pause of the list repeats
         Duration pause = Collections.max(List.of(pauses.get(Math.min(tries, pauses.size()) - 1), retryAfter));
         log.warn("run {}: {} could not be told: {}", queued.notice().run(), queued.route(), why);
-        if (tries >= MOST_TRIES) {
+        if (tries >= MAX_TRIES) {
             rows.giveUp(queued, engine);
         } else if (!rows.putOff(queued, engine, Instant.now(clock).plus(pause))) {
             return;

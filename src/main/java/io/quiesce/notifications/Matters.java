@@ -51,7 +51,7 @@ final class Matters {
     }
 
     /** Records new matters, closes those that are over, and queues the notices that are due. */
-    void look() {
+    void poll() {
         Instant now = Instant.now(clock);
         rows.recordNew(now);
         rows.gone().forEach(matter -> transaction.executeWithoutResult(status -> close(matter, ending(matter), now)));

@@ -6,7 +6,7 @@ import java.time.Instant;
 /** Decides when people are told again. */
 final class Reminders {
 
-    private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
     /** The number of notices about a matter that go out before the deputies are included. */
     private static final int WITHOUT_DEPUTY = 2;
@@ -22,7 +22,7 @@ final class Reminders {
     static Instant next(Instant since, Instant now, Duration first) {
         Duration age = first;
         while (!since.plus(age).isAfter(now)) {
-            age = age.plus(age.compareTo(LONGEST_PAUSE) < 0 ? age : LONGEST_PAUSE);
+            age = age.plus(age.compareTo(MAX_PAUSE) < 0 ? age : MAX_PAUSE);
         }
         return since.plus(age);
     }

@@ -1,9 +1,9 @@
 package io.quiesce.notifications;
 
-import io.quiesce.notifications.channels.Courier;
 import io.quiesce.notifications.channels.HomeAddress;
 import io.quiesce.notifications.channels.NotDelivered;
 import io.quiesce.notifications.channels.NoticeSettings;
+import io.quiesce.notifications.channels.NotificationSender;
 import io.quiesce.notifications.channels.Receipt;
 import io.quiesce.notifications.channels.Receivers;
 import io.quiesce.notifications.message.Notice;
@@ -22,7 +22,7 @@ public final class TestNotice {
 
     private final Receivers receivers;
     private final Delivery delivery;
-    private final Courier courier;
+    private final NotificationSender sender;
     private final HomeAddress home;
     private final NoticeSettings settings;
     private final Clock clock;
@@ -30,13 +30,13 @@ public final class TestNotice {
     TestNotice(
             Receivers receivers,
             Delivery delivery,
-            Courier courier,
+            NotificationSender sender,
             HomeAddress home,
             NoticeSettings settings,
             Clock clock) {
         this.receivers = receivers;
         this.delivery = delivery;
-        this.courier = courier;
+        this.sender = sender;
         this.home = home;
         this.settings = settings;
         this.clock = clock;
@@ -76,7 +76,7 @@ public final class TestNotice {
     private Result result(NoticeRoute route, Notice notice) {
         String problem;
         try {
-            Receipt receipt = courier.send(route, notice, "test-" + notice.subject(), List.of());
+            Receipt receipt = sender.send(route, notice, "test-" + notice.subject(), List.of());
             problem = receipt.deferred().isEmpty() ? "" : receipt.deferral();
         } catch (NotDelivered e) {
             problem = e.reason();

@@ -10,26 +10,26 @@
  *     {@code src/lab/resources/lab/standins}.</caption>
  * <tr><th>program on the host</th><th>class that reads it</th><th>stand-in in the lab</th></tr>
  * <tr><td>{@code arakoon}</td><td>{@code Arakoon}</td><td>{@code arakoon.py}</td></tr>
- * <tr><td>{@code awk}</td><td>{@code NodeLook}, {@code VirtualMachines}, {@code ssh.Scripts}</td>
+ * <tr><td>{@code awk}</td><td>{@code NodeProbe}, {@code VirtualMachines}, {@code ssh.Scripts}</td>
  *     <td>{@code files.py}</td></tr>
- * <tr><td>{@code cat}</td><td>{@code NodeLook}, {@code BrokerLook}, {@link io.quiesce.hosts.PowerOff}, {@code Versions},
+ * <tr><td>{@code cat}</td><td>{@code NodeProbe}, {@code BrokerProbe}, {@link io.quiesce.hosts.PowerOff}, {@code Versions},
  *     {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code date}</td><td>{@code NodeLook}</td><td>{@code date.py}</td></tr>
+ * <tr><td>{@code date}</td><td>{@code NodeProbe}</td><td>{@code date.py}</td></tr>
  * <tr><td>{@code dd}, {@code rm}</td><td>{@code VPoolProbe}, {@code ssh.Scripts}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code df}</td><td>{@code NodeLook}</td><td>{@code df.py}</td></tr>
- * <tr><td>{@code dmidecode}</td><td>{@code steps.ControllerLook}, on a node whose kernel does not show its UUID</td>
+ * <tr><td>{@code df}</td><td>{@code NodeProbe}</td><td>{@code df.py}</td></tr>
+ * <tr><td>{@code dmidecode}</td><td>{@code steps.BmcProbe}, on a node whose kernel does not show its UUID</td>
  *     <td>none</td></tr>
  * <tr><td>{@code dpkg-query}</td><td>{@code Versions}</td><td>{@code dpkg_query.py}</td></tr>
  * <tr><td>{@code find}, {@code touch}, {@code truncate}</td><td>{@code VPoolProbe}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code head}, {@code mkdir}, {@code mv}, {@code sha256sum}, {@code wc}</td><td>{@code ssh.Scripts}</td>
  *     <td>{@code files.py}</td></tr>
- * <tr><td>{@code hostname}</td><td>{@code NodeLook}</td><td>none: a script that {@code seed.py} writes</td></tr>
- * <tr><td>{@code initctl}</td><td>{@code NodeLook}</td><td>{@code upstart.py}</td></tr>
+ * <tr><td>{@code hostname}</td><td>{@code NodeProbe}</td><td>none: a script that {@code seed.py} writes</td></tr>
+ * <tr><td>{@code initctl}</td><td>{@code NodeProbe}</td><td>{@code upstart.py}</td></tr>
  * <tr><td>{@code journalctl}</td><td>{@code Logs}</td><td>{@code journalctl.py}</td></tr>
  * <tr><td>{@code ls}</td><td>{@code NodeExaminer}</td><td>{@code files.py}</td></tr>
- * <tr><td>{@code mountpoint}</td><td>{@code NodeLook}, {@code NodeExaminer}, {@code VPoolProbe}</td>
+ * <tr><td>{@code mountpoint}</td><td>{@code NodeProbe}, {@code NodeExaminer}, {@code VPoolProbe}</td>
  *     <td>{@code df.py}</td></tr>
- * <tr><td>{@code ovs}</td><td>{@code NodeLook}</td><td>{@code ovs.py}</td></tr>
+ * <tr><td>{@code ovs}</td><td>{@code NodeProbe}</td><td>{@code ovs.py}</td></tr>
  * <tr><td>{@code ps}</td><td>{@code ssh.Scripts}</td><td>{@code processes.py}</td></tr>
  * <tr><td>{@code python2.7}</td><td>{@code Volumes}</td><td>{@code python27.py}</td></tr>
  * <tr><td>{@code rabbitmqctl}</td><td>{@code RabbitMq}, {@code Queues}, {@code ForcedBoot}</td>
@@ -39,7 +39,7 @@
  *     <td>{@code service.py}</td></tr>
  * <tr><td>{@code shutdown}</td><td>{@link io.quiesce.hosts.PowerOff}</td><td>{@code shutdown.py}</td></tr>
  * <tr><td>{@code sudo}</td><td>{@code ssh.Scripts}, if the inventory says so</td><td>{@code sudo.py}</td></tr>
- * <tr><td>{@code systemctl}</td><td>{@code NodeLook}, {@code ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
+ * <tr><td>{@code systemctl}</td><td>{@code NodeProbe}, {@code ServiceStarter}</td><td>{@code systemctl.py}</td></tr>
  * <tr><td>{@code tail}</td><td>{@code Logs}</td><td>{@code files.py}</td></tr>
  * <tr><td>{@code uname}</td><td>{@code Versions}</td><td>none: a script that {@code seed.py} writes</td></tr>
  * <tr><td>{@code virsh}</td><td>{@code VirtualMachines}, {@code MachineStartScript}</td><td>{@code virsh.py}</td></tr>

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads a response body as UTF-8 and fails above a size limit. The server may not be a controller at all. */
 final class CappedText implements BodySubscriber<String> {
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final CompletableFuture<String> text = new CompletableFuture<>();
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private Flow.@Nullable Subscription subscription;
 
-    CappedText(int mostBytes) {
-        this.mostBytes = mostBytes;
+    CappedText(int maxBytes) {
+        this.maxBytes = maxBytes;
     }
 
     @Override
@@ -37,11 +37,11 @@ final class CappedText implements BodySubscriber<String> {
     @Override
     public void onNext(List<ByteBuffer> buffers) {
         for (ByteBuffer buffer : buffers) {
-            if (bytes.size() + buffer.remaining() > mostBytes) {
+            if (bytes.size() + buffer.remaining() > maxBytes) {
                 if (subscription != null) {
                     subscription.cancel();
                 }
-                text.completeExceptionally(new IOException("the answer is longer than " + mostBytes + " bytes"));
+                text.completeExceptionally(new IOException("the answer is longer than " + maxBytes + " bytes"));
                 return;
             }
             byte[] part = new byte[buffer.remaining()];

@@ -39,7 +39,7 @@ final class IpmiController implements PowerDriver {
      * {@code ipmitool} prints the same error for a refused login (after 0.1 s) and an absent controller (after 20 s).
      * This threshold lies halfway, which leaves time for the connection to a management host.
      */
-    private static final Duration LONGEST_REFUSAL = Duration.ofSeconds(10);
+    private static final Duration MAX_REFUSAL = Duration.ofSeconds(10);
 
     private final Ipmi control;
     private final Map<String, String> environment;
@@ -62,7 +62,7 @@ final class IpmiController implements PowerDriver {
             CommandResult result = ipmitool.run(id, arguments(request), password, limit);
             Duration took = Duration.ofNanos(nanoTime.getAsLong() - begin);
             return answer(request, result, password, took);
-        } catch (NotDone e) {
+        } catch (PowerRequestFailed e) {
             return e.result();
         }
     }
@@ -84,7 +84,8 @@ final class IpmiController implements PowerDriver {
         return List.copyOf(arguments);
     }
 
-    private Exited answer(PowerRequest request, CommandResult result, Secret password, Duration took) throws NotDone {
+    private Exited answer(PowerRequest request, CommandResult result, Secret password, Duration took)
+            throws PowerRequestFailed {
         if (result instanceof Exited exited) {
             if (exited.ok()) {
                 return request == PowerRequest.UUID
@@ -97,18 +98,18 @@ final class IpmiController implements PowerDriver {
             String end = Thread.currentThread().isInterrupted()
                     ? "the run was told to stop"
                     : "there was no answer within " + late.after().toSeconds() + " s";
-            throw NotDone.late(
+            throw PowerRequestFailed.late(
                     late.after(), "ipmitool on %s, which asked %s, was ended: %s".formatted(ipmitool, this, end));
         }
         if (result instanceof ConnectionLost lost) {
-            throw NotDone.unclear(lost.why());
+            throw PowerRequestFailed.unclear(lost.why());
         }
         NotStarted notStarted = (NotStarted) result;
-        throw NotDone.notSent(notStarted.reason(), notStarted.why());
+        throw PowerRequestFailed.notSent(notStarted.reason(), notStarted.why());
     }
 
     /** Ignores stderr, which on success holds only noise such as "Get HPM.x Capabilities request failed". */
-    private PowerWord word(PowerRequest request, Exited exited, Secret password) throws NotDone {
+    private PowerWord word(PowerRequest request, Exited exited, Secret password) throws PowerRequestFailed {
         Map<String, PowerWord> wordsByOutput =
                 switch (request) {
                     case UUID -> Map.of();
@@ -126,26 +127,26 @@ final class IpmiController implements PowerDriver {
         return word;
     }
 
-    private NotDone failure(PowerRequest request, Exited exited, Secret password, Duration took) {
+    private PowerRequestFailed failure(PowerRequest request, Exited exited, Secret password, Duration took) {
         Output output = exited.err().text().isBlank() ? exited.out() : exited.err();
         String printed = excerpt(output, password);
         if (exited.code() == Ipmitool.NO_PROGRAM) {
-            return NotDone.refused("there is no program ipmitool on " + ipmitool);
+            return PowerRequestFailed.refused("there is no program ipmitool on " + ipmitool);
         }
         if (exited.code() == Ipmitool.NO_START) {
-            return NotDone.refused("ipmitool cannot be started on %s: %s".formatted(ipmitool, printed));
+            return PowerRequestFailed.refused("ipmitool cannot be started on %s: %s".formatted(ipmitool, printed));
         }
         if (output.text().contains(NO_SESSION)) {
             return noSession(printed, took);
         }
         if (NOTHING_DONE.matcher(output.text()).find()) {
-            return NotDone.refused("ipmitool on %s did nothing: %s".formatted(ipmitool, printed));
+            return PowerRequestFailed.refused("ipmitool on %s did nothing: %s".formatted(ipmitool, printed));
         }
         return unexpected(request, "ipmitool on %s ended with %d: '%s'".formatted(ipmitool, exited.code(), printed));
     }
 
-    private NotDone noSession(String printed, Duration took) {
-        boolean refusal = took.compareTo(LONGEST_REFUSAL) < 0;
+    private PowerRequestFailed noSession(String printed, Duration took) {
+        boolean refusal = took.compareTo(MAX_REFUSAL) < 0;
         String why = String.format(
                 Locale.ROOT,
                 "%s refused the login of '%s' as %s, or is not there; after %.1f s %s is likelier (%s)",
@@ -155,12 +156,12 @@ final class IpmiController implements PowerDriver {
                 took.toMillis() / 1000.0,
                 refusal ? "a refused login" : "that it is not there",
                 printed);
-        return refusal ? NotDone.loginRefused(why) : NotDone.notSent(Reason.UNREACHABLE, why);
+        return refusal ? PowerRequestFailed.loginRefused(why) : PowerRequestFailed.notSent(Reason.UNREACHABLE, why);
     }
 
     /** After an unexpected result a read has simply failed, but an act may have taken effect. */
-    private static NotDone unexpected(PowerRequest request, String why) {
-        return request.isRead() ? NotDone.refused(why) : NotDone.unclear(why);
+    private static PowerRequestFailed unexpected(PowerRequest request, String why) {
+        return request.isRead() ? PowerRequestFailed.refused(why) : PowerRequestFailed.unclear(why);
     }
 
     private static String excerpt(Output output, Secret password) {

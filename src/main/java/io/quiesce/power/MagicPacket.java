@@ -27,9 +27,11 @@ final class MagicPacket implements PowerDriver {
     @Override
     public CommandResult ask(PowerRequest request, String id, Duration limit) {
         return switch (request) {
-            case STATE, UUID -> NotDone.refused("wake-on-lan cannot be read").result();
+            case STATE, UUID ->
+                PowerRequestFailed.refused("wake-on-lan cannot be read").result();
             case ON -> send();
-            case FORCE_OFF -> NotDone.refused("wake-on-lan only switches on").result();
+            case FORCE_OFF ->
+                PowerRequestFailed.refused("wake-on-lan only switches on").result();
         };
     }
 
@@ -43,7 +45,7 @@ final class MagicPacket implements PowerDriver {
         } catch (IOException e) {
             String cause = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
             String why = "no magic packet could be sent to %s: %s".formatted(control.broadcast(), cause);
-            return NotDone.notSent(Reason.UNREACHABLE, why).result();
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, why).result();
         }
     }
 

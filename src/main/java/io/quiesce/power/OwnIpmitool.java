@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** {@code ipmitool} on the host that runs Quiesce. */
 final class OwnIpmitool implements Ipmitool {
 
-    private static final int MOST_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
     /** The text by which Java's exception message reports ENOENT. */
     private static final String NO_SUCH_FILE = "error=2,";
 
@@ -91,7 +91,7 @@ final class OwnIpmitool implements Ipmitool {
 
     private static String text(InputStream stream) {
         try (stream) {
-            String text = new String(stream.readNBytes(MOST_BYTES), StandardCharsets.UTF_8);
+            String text = new String(stream.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
             stream.transferTo(OutputStream.nullOutputStream());
             return text;
         } catch (IOException e) {

@@ -74,7 +74,7 @@ public final class Power {
             return state.orElseGet(() -> new PowerUnknown(unexpectedAnswer(
                     exited, PowerWord.ON, PowerWord.OFF, PowerWord.POWERING_ON, PowerWord.POWERING_OFF)));
         }
-        return new PowerUnknown(reason(result), NotDone.isLoginRefused(result));
+        return new PowerUnknown(reason(result), PowerRequestFailed.isLoginRefused(result));
     }
 
     static Switched switched(CommandResult result) {

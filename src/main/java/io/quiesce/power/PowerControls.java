@@ -76,13 +76,13 @@ public final class PowerControls {
         }
         String why =
                 node.name() + " has no power control that can be asked: a person has to look and to press its button";
-        return (request, id, limit) -> NotDone.refused(why).result();
+        return (request, id, limit) -> PowerRequestFailed.refused(why).result();
     }
 
     private PowerDriver unlessOvertaken(PowerDriver driver) {
         return (request, id, limit) -> request.isRead() || mayAct.getAsBoolean()
                 ? driver.ask(request, id, limit)
-                : NotDone.overtaken().result();
+                : PowerRequestFailed.overtaken().result();
     }
 
     private Ipmitool ipmitool(Ipmi ipmi, SshAccess like) {

@@ -66,7 +66,7 @@ final class RedfishService implements AutoCloseable {
     }
 
     /** @param path encoded, beginning with a slash */
-    JsonNode get(String path) throws NotDone {
+    JsonNode get(String path) throws PowerRequestFailed {
         URI uri = uri(root + path);
         HttpResponse<String> response = wire.send(authorized(uri).GET().build(), timeout);
         if (response.statusCode() / 100 == 3) {
@@ -81,7 +81,7 @@ final class RedfishService implements AutoCloseable {
      *
      * @param path encoded, beginning with a slash
      */
-    void act(String path, JsonNode body) throws NotDone {
+    void act(String path, JsonNode body) throws PowerRequestFailed {
         HttpResponse<String> response =
                 wire.send(jsonPost(authorized(uri(root + path)), body.toString()), wire.timeLeft());
         int status = response.statusCode();
@@ -93,10 +93,10 @@ final class RedfishService implements AutoCloseable {
         }
         boolean certainlyNot = status / 100 == 4 || status == UNAVAILABLE || REDIRECTS.contains(status);
         String what = "%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body()));
-        throw certainlyNot ? NotDone.refused(what) : NotDone.unclear(what);
+        throw certainlyNot ? PowerRequestFailed.refused(what) : PowerRequestFailed.unclear(what);
     }
 
-    private HttpRequest.Builder authorized(URI uri) throws NotDone {
+    private HttpRequest.Builder authorized(URI uri) throws PowerRequestFailed {
         if (control.login() == RedfishLogin.BASIC) {
             Secret credentials = password.basicCredentials(control.user());
             wire.hide(credentials);
@@ -118,7 +118,7 @@ final class RedfishService implements AutoCloseable {
                 .build();
     }
 
-    private Session logIn() throws NotDone {
+    private Session logIn() throws PowerRequestFailed {
         String sessions = sessionsPath();
         URI uri = uri(root + sessions);
         String body = password.sessionRequest(control.user());
@@ -132,12 +132,12 @@ final class RedfishService implements AutoCloseable {
             throw loginRefused(response);
         }
         if (status / 100 != 2) {
-            throw NotDone.refused("%s opened no session: it answered %d to %s%s"
+            throw PowerRequestFailed.refused("%s opened no session: it answered %d to %s%s"
                     .formatted(this, status, sessions, errorDetail(response.body())));
         }
         String token = response.headers().firstValue("X-Auth-Token").orElse("");
         if (token.isEmpty()) {
-            throw NotDone.refused("%s opened a session and gave no token for it".formatted(this));
+            throw PowerRequestFailed.refused("%s opened a session and gave no token for it".formatted(this));
         }
         Session opened = new Session(Secret.token(token), logoutUri(uri, response));
         wire.hide(opened.token());
@@ -148,7 +148,7 @@ final class RedfishService implements AutoCloseable {
      * Reads the path for sessions from the service root, which needs no login (DSP0266, "Session login"). iDRAC 7 and 8
      * use a different path from other controllers.
      */
-    private String sessionsPath() throws NotDone {
+    private String sessionsPath() throws PowerRequestFailed {
         HttpResponse<String> response =
                 wire.send(anonymous(uri(root + SERVICE)).GET().build(), timeout);
         if (response.statusCode() != 200) {
@@ -197,20 +197,20 @@ final class RedfishService implements AutoCloseable {
         }
     }
 
-    private URI uri(String text) throws NotDone {
+    private URI uri(String text) throws PowerRequestFailed {
         try {
             return new URI(text);
         } catch (URISyntaxException e) {
-            throw NotDone.refused("%s has no such address: '%s'".formatted(this, wire.excerpt(text)));
+            throw PowerRequestFailed.refused("%s has no such address: '%s'".formatted(this, wire.excerpt(text)));
         }
     }
 
     /** Allows a redirect within the controller only, to protect the password. Some redirect to add a trailing slash. */
-    private URI redirectTarget(URI uri, HttpResponse<String> response) throws NotDone {
+    private URI redirectTarget(URI uri, HttpResponse<String> response) throws PowerRequestFailed {
         String location = response.headers().firstValue("Location").orElse("");
         URI target = uri.resolve(uri(location));
         if (location.isEmpty() || !isSameOrigin(uri, target)) {
-            throw NotDone.refused("%s answered %d and leads to '%s', where no password is sent"
+            throw PowerRequestFailed.refused("%s answered %d and leads to '%s', where no password is sent"
                     .formatted(this, response.statusCode(), wire.excerpt(location)));
         }
         return target;
@@ -226,28 +226,29 @@ final class RedfishService implements AutoCloseable {
         return wire.excerpt(text);
     }
 
-    private JsonNode read(String path, HttpResponse<String> response) throws NotDone {
+    private JsonNode read(String path, HttpResponse<String> response) throws PowerRequestFailed {
         int status = response.statusCode();
         if (status == UNAUTHORIZED || status == FORBIDDEN) {
             throw loginRefused(response);
         }
         if (status != 200) {
-            throw NotDone.refused("%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body())));
+            throw PowerRequestFailed.refused(
+                    "%s answered %d to %s%s".formatted(this, status, path, errorDetail(response.body())));
         }
         JsonNode resource = tree(response.body());
         if (resource.isObject()) {
             return resource;
         }
-        throw NotDone.refused("%s answered %s with something else than a Redfish resource: '%s'"
+        throw PowerRequestFailed.refused("%s answered %s with something else than a Redfish resource: '%s'"
                 .formatted(this, path, wire.excerpt(response.body())));
     }
 
     /** Quotes the controller's message: a valid login may still lack a privilege, a licence or a password change. */
-    private NotDone loginRefused(HttpResponse<String> response) {
+    private PowerRequestFailed loginRefused(HttpResponse<String> response) {
         String what = response.statusCode() == FORBIDDEN
                 ? "%s forbids this to '%s' (%d)%s"
                 : "%s refused the login of '%s' (%d)%s";
-        return NotDone.loginRefused(
+        return PowerRequestFailed.loginRefused(
                 what.formatted(this, control.user(), response.statusCode(), errorDetail(response.body())));
     }
 

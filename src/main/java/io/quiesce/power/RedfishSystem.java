@@ -65,16 +65,16 @@ final class RedfishSystem implements PowerDriver {
                 String uuid = service.excerpt(system.path("UUID").asText(""));
                 return new Exited(0, Output.of(uuid + "\n"), Output.EMPTY);
             }
-        } catch (NotDone e) {
+        } catch (PowerRequestFailed e) {
             return e.result();
         }
     }
 
-    private CommandResult act(RedfishService service, PowerRequest request) throws NotDone {
+    private CommandResult act(RedfishService service, PowerRequest request) throws PowerRequestFailed {
         String type = resetType(request);
         String target = resetPath(service, type);
         if (!mayAct.getAsBoolean()) {
-            throw NotDone.overtaken();
+            throw PowerRequestFailed.overtaken();
         }
         service.act(target, Json.object().put("ResetType", type));
         return PowerWord.ACCEPTED.answer();
@@ -92,17 +92,17 @@ final class RedfishSystem implements PowerDriver {
      * Returns the path of the reset action, or throws if the system does not allow this type. Just trying the type
      * would prove nothing: the emulator of openstack/sushy-tools answers 204 to every type.
      */
-    private String resetPath(RedfishService service, String type) throws NotDone {
+    private String resetPath(RedfishService service, String type) throws PowerRequestFailed {
         try {
             String path = systemPath(service);
             JsonNode reset = service.get(path).path("Actions").path("#ComputerSystem.Reset");
             List<String> allowed = allowedResetTypes(service, reset);
             if (!allowed.isEmpty() && !allowed.contains(type)) {
-                throw NotDone.refused("%s does not know the reset '%s' for this system; it allows %s"
+                throw PowerRequestFailed.refused("%s does not know the reset '%s' for this system; it allows %s"
                         .formatted(service, type, service.excerpt(String.join(", ", allowed))));
             }
             return requireBelow(service, path, reset.path("target").asText(""));
-        } catch (NotDone e) {
+        } catch (PowerRequestFailed e) {
             throw e.beforeTheAct();
         }
     }
@@ -111,7 +111,7 @@ final class RedfishSystem implements PowerDriver {
      * Returns the allowed reset types; empty if the controller lists none. They are listed in the action itself or, on
      * OpenBMC, AMI, Cray and Supermicro, in a separate resource (DSP0266, "Action info annotation").
      */
-    private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws NotDone {
+    private static List<String> allowedResetTypes(RedfishService service, JsonNode reset) throws PowerRequestFailed {
         List<String> inAction = texts(reset.path("ResetType@Redfish.AllowableValues"));
         String info = reset.path("@Redfish.ActionInfo").asText("");
         if (!inAction.isEmpty() || !RedfishService.isWithin(info)) {
@@ -132,19 +132,19 @@ final class RedfishSystem implements PowerDriver {
     }
 
     /** Requires the action's path to lie below the system's path, so that no other system is reset. */
-    private static String requireBelow(RedfishService service, String system, String target) throws NotDone {
+    private static String requireBelow(RedfishService service, String system, String target) throws PowerRequestFailed {
         String expected = system.replaceFirst("/+$", "") + "/";
         if (target.startsWith(expected) && !target.contains("..")) {
             return target;
         }
-        throw NotDone.refused(
+        throw PowerRequestFailed.refused(
                 target.isEmpty()
                         ? "%s offers no reset of this system".formatted(service)
                         : "%s says that the reset of this system is at '%s', expected a path below %s"
                                 .formatted(service, service.excerpt(target), expected));
     }
 
-    private String systemPath(RedfishService service) throws NotDone {
+    private String systemPath(RedfishService service) throws PowerRequestFailed {
         Optional<String> system = control.system();
         if (system.isPresent()) {
             return SYSTEMS + "/"
@@ -159,19 +159,19 @@ final class RedfishSystem implements PowerDriver {
             return requireInSystems(service, paths.get(0));
         }
         if (!members.isArray() || paths.isEmpty()) {
-            throw NotDone.refused("%s names no system".formatted(service));
+            throw PowerRequestFailed.refused("%s names no system".formatted(service));
         }
         List<String> ids = paths.stream().map(RedfishSystem::id).toList();
-        throw NotDone.refused("%s has several systems (%s%s); the inventory must say which one is meant"
+        throw PowerRequestFailed.refused("%s has several systems (%s%s); the inventory must say which one is meant"
                 .formatted(service, service.excerpt(String.join(", ", ids)), hasMore ? ", …" : ""));
     }
 
     /** Requires the link to lead to a system of this controller, because the response from there is trusted. */
-    private static String requireInSystems(RedfishService service, String path) throws NotDone {
+    private static String requireInSystems(RedfishService service, String path) throws PowerRequestFailed {
         if (path.startsWith(SYSTEMS + "/") && !path.contains("..")) {
             return path;
         }
-        throw NotDone.refused("the only system is said to be at '%s', expected a path below %s"
+        throw PowerRequestFailed.refused("the only system is said to be at '%s', expected a path below %s"
                 .formatted(service.excerpt(path), SYSTEMS));
     }
 
@@ -181,7 +181,7 @@ final class RedfishSystem implements PowerDriver {
     }
 
     /** Maps the four on and off states of DSP0268. Any other value is an error that quotes the value. */
-    private static PowerWord state(RedfishService service, JsonNode system) throws NotDone {
+    private static PowerWord state(RedfishService service, JsonNode system) throws PowerRequestFailed {
         JsonNode value = system.path("PowerState");
         return switch (value.asText("")) {
             case "On" -> PowerWord.ON;
@@ -189,7 +189,7 @@ final class RedfishSystem implements PowerDriver {
             case "PoweringOn" -> PowerWord.POWERING_ON;
             case "PoweringOff" -> PowerWord.POWERING_OFF;
             default ->
-                throw NotDone.refused(
+                throw PowerRequestFailed.refused(
                         value.isMissingNode() || value.isNull()
                                 ? "%s says nothing about the power state of this system".formatted(service)
                                 : "%s says the power state is '%s', expected On, Off, PoweringOn or PoweringOff"

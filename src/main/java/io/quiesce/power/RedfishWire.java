@@ -28,7 +28,7 @@ import javax.net.ssl.SSLHandshakeException;
  */
 final class RedfishWire {
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
     private final URI controller;
     private final HttpClient client;
@@ -63,26 +63,28 @@ final class RedfishWire {
     }
 
     /** @param atMost how long it may take, from its connect to the last byte of the response */
-    HttpResponse<String> send(HttpRequest request, Duration atMost) throws NotDone {
+    HttpResponse<String> send(HttpRequest request, Duration atMost) throws PowerRequestFailed {
         if (Thread.currentThread().isInterrupted()) {
-            throw NotDone.notSent(Reason.CANCELLED, "%s was not asked: the run was told to stop".formatted(this));
+            throw PowerRequestFailed.notSent(
+                    Reason.CANCELLED, "%s was not asked: the run was told to stop".formatted(this));
         }
         Duration wait = timeLeft().compareTo(atMost) < 0 ? timeLeft() : atMost;
         if (wait.isNegative() || wait.isZero()) {
-            throw NotDone.notSent(
+            throw PowerRequestFailed.notSent(
                     Reason.UNREACHABLE,
                     "%s was not asked to the end within %s".formatted(this, Durations.timeoutText(limit)));
         }
-        CompletableFuture<HttpResponse<String>> response =
-                client.sendAsync(request, head -> new CappedText(MOST_BYTES));
+        CompletableFuture<HttpResponse<String>> response = client.sendAsync(request, head -> new CappedText(MAX_BYTES));
         try {
             // the HTTP client's own timeout would cover only the headers, not the body
             return response.get(wait.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw NotDone.late(wait, "%s did not answer within %s".formatted(this, Durations.timeoutText(wait)));
+            throw PowerRequestFailed.late(
+                    wait, "%s did not answer within %s".formatted(this, Durations.timeoutText(wait)));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw NotDone.late(wait, "%s was not asked to the end: the run was told to stop".formatted(this));
+            throw PowerRequestFailed.late(
+                    wait, "%s was not asked to the end: the run was told to stop".formatted(this));
         } catch (ExecutionException e) {
             throw failure(e.getCause() == null ? e : e.getCause(), wait);
         } finally {
@@ -97,7 +99,7 @@ final class RedfishWire {
     void sendLast(HttpRequest request, Duration atMost) {
         boolean interrupted = Thread.interrupted();
         try {
-            client.sendAsync(request, head -> new CappedText(MOST_BYTES)).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+            client.sendAsync(request, head -> new CappedText(MAX_BYTES)).get(atMost.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             interrupted = true;
         } catch (ExecutionException | TimeoutException e) {
@@ -109,31 +111,33 @@ final class RedfishWire {
         }
     }
 
-    private NotDone failure(Throwable failure, Duration wait) {
+    private PowerRequestFailed failure(Throwable failure, Duration wait) {
         if (cause(failure, UnresolvedAddressException.class).isPresent()) {
-            return NotDone.notSent(Reason.UNREACHABLE, "the name of %s is not known".formatted(this));
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "the name of %s is not known".formatted(this));
         }
         if (failure instanceof HttpConnectTimeoutException) {
             String within = Durations.timeoutText(client.connectTimeout().orElse(wait));
-            return NotDone.notSent(
+            return PowerRequestFailed.notSent(
                     Reason.UNREACHABLE, "there was no connection to %s within %s".formatted(this, within));
         }
         if (cause(failure, NoRouteToHostException.class).isPresent()) {
-            return NotDone.notSent(Reason.UNREACHABLE, "there is no way to %s".formatted(this));
+            return PowerRequestFailed.notSent(Reason.UNREACHABLE, "there is no way to %s".formatted(this));
         }
         if (failure instanceof ConnectException) {
-            return NotDone.notSent(Reason.REFUSED, "%s accepts no connection".formatted(this));
+            return PowerRequestFailed.notSent(Reason.REFUSED, "%s accepts no connection".formatted(this));
         }
         Optional<CertificateException> untrusted = cause(failure, CertificateException.class);
         if (untrusted.isPresent()) {
-            return NotDone.refused(
+            return PowerRequestFailed.refused(
                     "the certificate of %s is not trusted: %s".formatted(this, message(untrusted.get())));
         }
         if (failure instanceof SSLException) {
             String why = "there is no secure connection to %s: %s".formatted(this, message(failure));
-            return failure instanceof SSLHandshakeException ? NotDone.refused(why) : NotDone.unclear(why);
+            return failure instanceof SSLHandshakeException
+                    ? PowerRequestFailed.refused(why)
+                    : PowerRequestFailed.unclear(why);
         }
-        return NotDone.unclear("%s did not answer: %s".formatted(this, message(failure)));
+        return PowerRequestFailed.unclear("%s did not answer: %s".formatted(this, message(failure)));
     }
 
     private static <T extends Throwable> Optional<T> cause(Throwable failure, Class<T> type) {

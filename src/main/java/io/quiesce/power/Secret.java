@@ -23,7 +23,7 @@ final class Secret {
         this.value = value;
     }
 
-    static Secret read(SecretSource source, Map<String, String> environment) throws NotDone {
+    static Secret read(SecretSource source, Map<String, String> environment) throws PowerRequestFailed {
         if (source instanceof SecretVariable variable) {
             String value = environment.get(variable.name());
             if (value == null || value.isEmpty()) {
@@ -41,11 +41,11 @@ final class Secret {
     }
 
     /** Treats a missing password as a refused login: no request is sent, and a retry would not help. */
-    private static NotDone noPassword(String why) {
-        return NotDone.notSent(Reason.LOGIN_REFUSED, why);
+    private static PowerRequestFailed noPassword(String why) {
+        return PowerRequestFailed.notSent(Reason.LOGIN_REFUSED, why);
     }
 
-    private static String firstLine(Path file) throws NotDone {
+    private static String firstLine(Path file) throws PowerRequestFailed {
         try (BufferedReader lines = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             String line = lines.readLine();
             if (line == null || line.isEmpty()) {

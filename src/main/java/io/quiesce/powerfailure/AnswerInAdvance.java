@@ -55,16 +55,16 @@ final class AnswerInAdvance {
     }
 
     @Scheduled(fixedDelay = 1000)
-    void look() {
+    void poll() {
         try {
-            runs.questions().forEach(this::look);
+            runs.questions().forEach(this::poll);
         } catch (RuntimeException e) {
             logFailure(e);
         }
     }
 
     /** Catches exceptions, so that one failing question does not block the others. */
-    private void look(PowerFailureQuestion question) {
+    private void poll(PowerFailureQuestion question) {
         try {
             leases.ofRunIfAny(question.run()).ifPresent(lease -> answer(question, lease));
         } catch (DuplicateKeyException anotherEngineWasFaster) {

@@ -48,14 +48,14 @@ public record Approval(
         OVER("over"),
         WITHDRAWN("withdrawn");
 
-        private final String word;
+        private final String label;
 
         ApprovalState(String word) {
-            this.word = word;
+            this.label = word;
         }
 
-        public String word() {
-            return word;
+        public String label() {
+            return label;
         }
     }
 
@@ -90,7 +90,7 @@ public record Approval(
     public Optional<String> refusal(String person, Collection<String> groups, Instant now) {
         ApprovalState state = state(now);
         if (state != ApprovalState.ASKED) {
-            return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.word()));
+            return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.label()));
         }
         if (person.equals(askedBy)) {
             return Optional.of("This needs another person than %s, who asked for it.".formatted(person));

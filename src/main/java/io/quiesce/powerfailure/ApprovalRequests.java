@@ -2,7 +2,7 @@ package io.quiesce.powerfailure;
 
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.notifications.Appeal;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class ApprovalRequests {
 
     /** Stores a request and notifies the approvers. */
     public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
-        LocalDate lastDay = Approval.lastDay(until, Moments.zone());
+        LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
         transaction.executeWithoutResult(status -> appeal.ask(
                 subject(approvals.ask(clusters, backend, reason, until, person)),
                 Approval.APPROVER,

@@ -6,7 +6,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Role;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState.PowerUnknown;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
@@ -27,13 +27,13 @@ final class NodeProbes {
     private static final String STEP = "Power failure";
 
     private final Inventory inventory;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final CommandRunner wire;
 
-    NodeProbes(Inventory inventory, StillThere stillThere, Transcript transcript, CommandRunner wire) {
+    NodeProbes(Inventory inventory, PresenceProbe presenceProbe, Transcript transcript, CommandRunner wire) {
         this.inventory = inventory;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.wire = wire;
     }
@@ -49,8 +49,8 @@ final class NodeProbes {
     /** Whether all of these nodes pass the test. Probes one node first, so that a running cluster is not kept waiting. */
     boolean all(List<Target> nodes, Predicate<Sighting> test, String run, String person) {
         CommandRunner runner = runner(run, person);
-        Predicate<List<Target>> pass = some ->
-                some.isEmpty() || stillThere.ask(some, runner).values().stream().allMatch(test);
+        Predicate<List<Target>> pass = some -> some.isEmpty()
+                || presenceProbe.ask(some, runner).values().stream().allMatch(test);
         return !nodes.isEmpty() && pass.test(nodes.subList(0, 1)) && pass.test(nodes.subList(1, nodes.size()));
     }
 

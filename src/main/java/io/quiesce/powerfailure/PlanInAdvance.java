@@ -5,8 +5,8 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Moments;
-import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.plan.TimeFormat;
+import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.plan.PlanBody;
 import java.time.Clock;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class PlanInAdvance {
         Instant reported = question.reported();
         if (reported.plus(FRESH).isBefore(Instant.now(clock))) {
             return Optional.of(
-                    "Nobody has reported since %s that the power is away.".formatted(Moments.text(reported)));
+                    "Nobody has reported since %s that the power is away.".formatted(TimeFormat.text(reported)));
         }
         boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
         // leave two cases to people: a question that an editor added after the approval, and a changed plan
@@ -103,8 +103,8 @@ final class PlanInAdvance {
                 throw e;
             }
             log.error("the plan of run {} could not be approved as people had agreed", question.run(), e);
-            return Optional.of(ForWhoeverAsked.among(e)
-                    .map(ForWhoeverAsked::getMessage)
+            return Optional.of(Refusal.among(e)
+                    .map(Refusal::getMessage)
                     .orElse("Quiesce could not approve it: " + e.getMessage()));
         }
     }
@@ -120,8 +120,8 @@ final class PlanInAdvance {
     }
 
     private static String comment(Approval approval) {
-        String approvedAt = Moments.text(Objects.requireNonNull(approval.approvedAt()));
-        String until = Moments.text(approval.until());
+        String approvedAt = TimeFormat.text(Objects.requireNonNull(approval.approvedAt()));
+        String until = TimeFormat.text(approval.until());
         return "Approved in advance by %s and %s on %s, until %s: %s"
                 .formatted(approval.askedBy(), approval.approvedBy(), approvedAt, until, approval.reason());
     }

@@ -2,7 +2,7 @@ package io.quiesce.powerfailure;
 
 import io.quiesce.command.Target;
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
-import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.support.Sighting;
 import java.time.Clock;
 import java.time.Instant;
@@ -148,8 +148,7 @@ final class PowerReports {
             return Objects.requireNonNull(
                     onBehalf.ofOperator(report.person(), () -> transaction.execute(status -> startUnlessBack(report))));
         } catch (RuntimeException e) {
-            String why =
-                    ForWhoeverAsked.among(e).map(ForWhoeverAsked::getMessage).orElse(e.toString());
+            String why = Refusal.among(e).map(Refusal::getMessage).orElse(e.toString());
             // a concurrent report of the same failure may have started the run
             return join(report, false).orElseGet(() -> refused(report, why));
         }

@@ -56,14 +56,14 @@ final class ShutdownRuns {
     }
 
     private static String runbook(Cluster cluster) {
-        return cluster.stack().word() + "-shutdown";
+        return cluster.stack().id() + "-shutdown";
     }
 
     Optional<String> running(String cluster) {
         Optional<String> shutdown = inventory.cluster(cluster).map(ShutdownRuns::runbook);
         return leases.of(cluster)
                 .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
-                .map(Lease::rootId)
+                .map(Lease::runId)
                 .filter(leases::runExists);
     }
 

@@ -37,10 +37,10 @@ final class Reconciler {
     }
 
     @Scheduled(fixedDelayString = "${quiesce.reconcile-every:PT5S}")
-    void look() {
+    void poll() {
         try {
             endPhasesWithoutRun();
-            lookAtLeases();
+            checkLeases();
         } catch (RuntimeException e) {
             // the work package already logs a database outage once
             if (DatabaseTrouble.of(e).isEmpty()) {
@@ -69,14 +69,14 @@ final class Reconciler {
         }
     }
 
-    private void lookAtLeases() {
+    private void checkLeases() {
         for (Lease lease : leases.all()) {
-            var run = runtime.createProcessInstanceQuery().processInstanceId(lease.rootId());
+            var run = runtime.createProcessInstanceQuery().processInstanceId(lease.runId());
             // a run that reached its end since the list was read gave its lease back in the same transaction
             if (run.count() == 0
-                    && !leases.isEffectUnknown(lease.rootId())
-                    && leases.ofRunIfAny(lease.rootId()).isPresent()
-                    && !work.isOpenBeside(lease.rootId(), RunEnd.CLEAN_UP)) {
+                    && !leases.isEffectUnknown(lease.runId())
+                    && leases.ofRunIfAny(lease.runId()).isPresent()
+                    && !work.isOpenBeside(lease.runId(), RunEnd.CLEAN_UP)) {
                 runEnd.deleted(lease);
             }
         }

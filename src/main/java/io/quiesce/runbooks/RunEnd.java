@@ -42,18 +42,18 @@ final class RunEnd {
     }
 
     void ended(ExecutionEntity process) {
-        String rootId = process.getRootProcessInstanceId();
-        if (!process.getProcessInstanceId().equals(rootId)) {
+        String runId = process.getRootProcessInstanceId();
+        if (!process.getProcessInstanceId().equals(runId)) {
             return;
         }
-        leases.ofRunIfAny(rootId).ifPresent(lease -> {
+        leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
-                listeners.forEach(listener -> listener.over(rootId));
-                if (!leases.isEffectUnknown(rootId)) {
-                    leases.release(rootId);
+                listeners.forEach(listener -> listener.over(runId));
+                if (!leases.isEffectUnknown(runId)) {
+                    leases.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
-                log.info("run {} of {} on {} ended: {}", rootId, lease.runbook(), lease.cluster(), outcome);
+                log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
                 deleted(lease, person.name(), process.getDeleteReason());
@@ -71,14 +71,14 @@ final class RunEnd {
     }
 
     private void deleted(Lease lease, String person, @Nullable String reason) {
-        leases.keepForCleaning(lease.rootId());
+        leases.keepForCleaning(lease.runId());
         // an abort has already written its own note
-        if (aborted.of(lease.rootId()).isEmpty()) {
-            log.info("run {} of {} on {} was deleted", lease.rootId(), lease.runbook(), lease.cluster());
+        if (aborted.of(lease.runId()).isEmpty()) {
+            log.info("run {} of {} on {} was deleted", lease.runId(), lease.runbook(), lease.cluster());
             String by = person.isEmpty() ? "" : " by " + person;
             String why = reason == null || reason.isBlank() ? "." : ": " + reason;
-            transcript.note(lease.rootId(), person, "The run was deleted" + by + why);
+            transcript.note(lease.runId(), person, "The run was deleted" + by + why);
         }
-        work.beginBeside(lease.rootId(), lease.runbook(), CLEAN_UP, lease.person());
+        work.beginBeside(lease.runId(), lease.runbook(), CLEAN_UP, lease.person());
     }
 }

@@ -4,5 +4,5 @@ package io.quiesce.runbooks;
 @FunctionalInterface
 public interface RunOver {
 
-    void over(String rootId);
+    void over(String runId);
 }

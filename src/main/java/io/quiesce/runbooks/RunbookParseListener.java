@@ -155,9 +155,9 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     private ExecutionListener flowRecorder(String flow) {
         return execution -> {
             ExecutionEntity entity = (ExecutionEntity) execution;
-            String rootId = entity.getRootProcessInstanceId();
+            String runId = entity.getRootProcessInstanceId();
             String process = entity.getProcessDefinition().getKey();
-            transcript.getObject().recordFlow(rootId, entity.getProcessInstanceId(), process, flow);
+            transcript.getObject().recordFlow(runId, entity.getProcessInstanceId(), process, flow);
         };
     }
 }

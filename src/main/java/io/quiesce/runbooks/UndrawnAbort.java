@@ -30,9 +30,9 @@ public final class UndrawnAbort {
     }
 
     /** Whether an active run's diagram has an event for this message, even if the run is not waiting there. */
-    public boolean isDrawn(String rootId, String message) {
+    public boolean isDrawn(String runId, String message) {
         ProcessInstance run =
-                runtime.createProcessInstanceQuery().processInstanceId(rootId).singleResult();
+                runtime.createProcessInstanceQuery().processInstanceId(runId).singleResult();
         if (run == null) {
             return false;
         }
@@ -47,10 +47,10 @@ public final class UndrawnAbort {
      *
      * @throws org.camunda.bpm.engine.BadUserRequestException if it has ended already
      */
-    public void abort(String rootId, RecordedAbort abort) {
-        aborted.keep(rootId, abort);
-        runtime.setVariable(rootId, "outcome", OUTCOME);
+    public void abort(String runId, RecordedAbort abort) {
+        aborted.keep(runId, abort);
+        runtime.setVariable(runId, "outcome", OUTCOME);
         runtime.deleteProcessInstance(
-                rootId, "Aborted by %s: %s".formatted(abort.person(), abort.reason()), false, true, true, false);
+                runId, "Aborted by %s: %s".formatted(abort.person(), abort.reason()), false, true, true, false);
     }
 }

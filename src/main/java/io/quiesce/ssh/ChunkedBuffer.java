@@ -11,7 +11,7 @@ import java.util.List;
 final class ChunkedBuffer {
 
     private static final int FIRST_BYTES = 256;
-    private static final int LARGEST_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
     private final List<byte[]> full = new ArrayList<>();
     private byte[] last = new byte[FIRST_BYTES];
@@ -23,7 +23,7 @@ final class ChunkedBuffer {
         while (done < count) {
             if (usedOfLast == last.length) {
                 full.add(last);
-                last = new byte[Math.min(LARGEST_BYTES, 2 * last.length)];
+                last = new byte[Math.min(MAX_BYTES, 2 * last.length)];
                 usedOfLast = 0;
             }
             int more = Math.min(count - done, last.length - usedOfLast);

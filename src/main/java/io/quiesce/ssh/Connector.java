@@ -39,7 +39,7 @@ final class Connector {
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
     // An attempt that takes longer is waiting for its peer and uses no CPU. It must not block other attempts.
-    private static final Duration LONGEST_PERMIT = Duration.ofMillis(500);
+    private static final Duration MAX_PERMIT = Duration.ofMillis(500);
 
     private final SshSettings settings;
     private final Function<Endpoint, EndpointPool> pools;
@@ -121,14 +121,14 @@ final class Connector {
         }
     }
 
-    /** A slot for one connection attempt. Released automatically after {@link #LONGEST_PERMIT}. */
+    /** A slot for one connection attempt. Released automatically after {@link #MAX_PERMIT}. */
     private final class Permit {
         private final AtomicBoolean held = new AtomicBoolean(true);
         private final Future<?> end;
 
         Permit() throws InterruptedException {
             connects.acquire();
-            end = watch.schedule(this::release, LONGEST_PERMIT.toMillis(), TimeUnit.MILLISECONDS);
+            end = watch.schedule(this::release, MAX_PERMIT.toMillis(), TimeUnit.MILLISECONDS);
         }
 
         void giveBack() {

@@ -19,7 +19,7 @@ final class ForgottenActs {
 
     // the first and the longest back-off for a node that could not be reached
     private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Duration MAX_PAUSE = Duration.ofHours(1);
 
     private static final class PendingRemovals {
         private final Set<String> ids = new LinkedHashSet<>();
@@ -37,7 +37,7 @@ final class ForgottenActs {
 
         void pause(long now) {
             Duration doubled = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
-            pause = doubled.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : doubled;
+            pause = doubled.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : doubled;
             pausedAt = now;
         }
     }

@@ -34,7 +34,7 @@ public record SshSettings(
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(30);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
     private static final int OUTPUT_CAP_BYTES = 16 << 20;
     private static final int CONNECTS_AT_ONCE = 8 * Runtime.getRuntime().availableProcessors();
     private static final Duration IDLE_CLOSE = Duration.ofSeconds(90);
@@ -99,10 +99,10 @@ public record SshSettings(
     }
 
     private static void requireNoticedInTime(String where, Duration after) {
-        if (after.compareTo(LONGEST_SILENCE) > 0) {
+        if (after.compareTo(MAX_SILENCE) > 0) {
             throw new IllegalArgumentException(
                     "a peer that is silent %s would be given up after %s, expected %s at most"
-                            .formatted(where, after, LONGEST_SILENCE));
+                            .formatted(where, after, MAX_SILENCE));
         }
     }
 

@@ -14,7 +14,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.lab.Lab;
 import io.quiesce.metrics.MeasuredRunner;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
 import io.quiesce.runbooks.RunOver;
@@ -67,7 +67,7 @@ class Assembly {
             throw new IllegalArgumentException(
                     "quiesce.zone is '%s', expected a time zone such as Europe/Brussels or UTC".formatted(name), e);
         }
-        Moments.showIn(zone);
+        TimeFormat.showIn(zone);
         EngineTime.keepInUtc(zone);
         return zone;
     }
@@ -98,8 +98,8 @@ class Assembly {
                 .forEach(cluster -> LOG.info(
                         "The cluster '{}' has a stack of your own, '{}': its runbooks are those whose ids begin with '{}-'",
                         cluster.name(),
-                        cluster.stack().word(),
-                        cluster.stack().word()));
+                        cluster.stack().id(),
+                        cluster.stack().id()));
         return inventory;
     }
 
@@ -118,7 +118,7 @@ class Assembly {
     /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */
     @Bean
     RunOver removeJobDirectories(@Qualifier("shells") SshCommandRunner shells) {
-        return rootId -> shells.removeWhatIsDue();
+        return runId -> shells.removeWhatIsDue();
     }
 
     @Bean

@@ -35,10 +35,10 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
             Map.of("ApplicationName", "quiesce", "connectTimeout", "5", "tcpKeepAlive", "true");
 
     /** A statement of ours or of the engine's takes milliseconds. */
-    private static final Duration LONGEST_STATEMENT = Duration.ofSeconds(30);
+    private static final Duration MAX_STATEMENT = Duration.ofSeconds(30);
 
     /** Indexing 17 million words takes minutes. A migration that times out would begin again at each start. */
-    private static final Duration LONGEST_MIGRATION = Duration.ofHours(2);
+    private static final Duration MAX_MIGRATION = Duration.ofHours(2);
 
     private static final String INIT_SQL = "spring.datasource.hikari.connection-init-sql";
 
@@ -64,7 +64,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
         if (url.toLowerCase(Locale.ROOT).startsWith("jdbc:postgresql:")) {
             added.put(INIT_SQL, DROP_DEAD_SESSIONS);
             // with its own URL, Flyway opens its own connection, and then needs the user and the password too
-            added.put("spring.flyway.url", postgresUrl(url, LONGEST_MIGRATION));
+            added.put("spring.flyway.url", postgresUrl(url, MAX_MIGRATION));
             added.put("spring.flyway.user", "${spring.datasource.username:}");
             added.put("spring.flyway.password", "${spring.datasource.password:}");
         }
@@ -74,7 +74,7 @@ final class DatabaseAddress implements ApplicationContextInitializer<Configurabl
     static String reliableUrl(String url) {
         String lowerCase = url.toLowerCase(Locale.ROOT);
         if (lowerCase.startsWith("jdbc:postgresql:")) {
-            return postgresUrl(url, LONGEST_STATEMENT);
+            return postgresUrl(url, MAX_STATEMENT);
         }
         if (!lowerCase.startsWith("jdbc:h2:") || lowerCase.startsWith("jdbc:h2:mem:")) {
             return url;

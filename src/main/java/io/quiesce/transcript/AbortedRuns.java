@@ -21,22 +21,22 @@ public final class AbortedRuns {
         this.jdbc = jdbc;
     }
 
-    public void keep(String rootId, RecordedAbort abort) {
+    public void keep(String runId, RecordedAbort abort) {
         jdbc.sql("insert into aborted_run (root_id, person, reason) values (?, ?, ?)")
-                .params(rootId, abort.person(), abort.reason())
+                .params(runId, abort.person(), abort.reason())
                 .update();
     }
 
-    public Optional<RecordedAbort> of(String rootId) {
-        return Optional.ofNullable(of(List.of(rootId)).get(rootId));
+    public Optional<RecordedAbort> of(String runId) {
+        return Optional.ofNullable(of(List.of(runId)).get(runId));
     }
 
     /** Maps each run's id to its abort. Runs without a recorded abort have no entry. */
-    public Map<String, RecordedAbort> of(Collection<String> rootIds) {
+    public Map<String, RecordedAbort> of(Collection<String> runIds) {
         Map<String, RecordedAbort> aborts = new HashMap<>();
-        if (!rootIds.isEmpty()) {
+        if (!runIds.isEmpty()) {
             jdbc.sql("select root_id, person, reason from aborted_run where root_id in (:ids)")
-                    .param("ids", rootIds)
+                    .param("ids", runIds)
                     .query(row -> {
                         aborts.put(row.getString(1), new RecordedAbort(row.getString(2), row.getString(3)));
                     });

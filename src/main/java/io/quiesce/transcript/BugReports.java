@@ -20,7 +20,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class BugReports {
 
-    private static final int LONGEST_TITLE = 1_000;
+    private static final int MAX_TITLE = 1_000;
 
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
@@ -45,58 +45,58 @@ public final class BugReports {
      * @param note builds the note from the report's number
      */
     public void keep(
-            String rootId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
+            String runId, Instant begun, BugReportText asItIs, BugReportText masked, IntFunction<String> note) {
         String count = "select count(*) from bug_report where root_id = ? and begun_at = ?";
         OffsetDateTime begunAt = begun.atOffset(ZoneOffset.UTC);
         transaction.executeWithoutResult(status -> {
-            if (jdbc.sql(count).params(rootId, begunAt).query(Integer.class).single() == 0) {
-                List<BugReportSummary> newestFirst = of(rootId);
+            if (jdbc.sql(count).params(runId, begunAt).query(Integer.class).single() == 0) {
+                List<BugReportSummary> newestFirst = of(runId);
                 int number = newestFirst.isEmpty() ? 1 : newestFirst.get(0).number() + 1;
-                insert(rootId, number, false, begun, asItIs);
-                insert(rootId, number, true, begun, masked);
-                transcript.note(rootId, note.apply(number));
+                insert(runId, number, false, begun, asItIs);
+                insert(runId, number, true, begun, masked);
+                transcript.note(runId, note.apply(number));
             }
         });
     }
 
-    private void insert(String rootId, int number, boolean masked, Instant begun, BugReportText form) {
-        String title = form.title().substring(0, Math.min(form.title().length(), LONGEST_TITLE));
+    private void insert(String runId, int number, boolean masked, Instant begun, BugReportText form) {
+        String title = form.title().substring(0, Math.min(form.title().length(), MAX_TITLE));
         String sql =
                 """
                 insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)
-                .params(rootId, number, masked, begun.atOffset(ZoneOffset.UTC))
+                .params(runId, number, masked, begun.atOffset(ZoneOffset.UTC))
                 .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, Transcript.storable(form.markdown()))
                 .update();
         new TreeMap<>(form.logs()).forEach((path, text) -> jdbc.sql(
                         "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)")
-                .params(rootId, number, masked, path, Transcript.storable(text))
+                .params(runId, number, masked, path, Transcript.storable(text))
                 .update());
     }
 
     /** The reports of a run, the newest first. */
-    public List<BugReportSummary> of(String rootId) {
+    public List<BugReportSummary> of(String runId) {
         String sql =
                 """
                 select no as number, made_at as at, title from bug_report
                 where root_id = ? and not masked order by no desc""";
-        return jdbc.sql(sql).param(rootId).query(BugReportSummary.class).list();
+        return jdbc.sql(sql).param(runId).query(BugReportSummary.class).list();
     }
 
     /** A report of a run in one of its forms; empty if there is no such report. */
-    public Optional<BugReportText> find(String rootId, int number, boolean masked) {
+    public Optional<BugReportText> find(String runId, int number, boolean masked) {
         return jdbc.sql("select title, markdown from bug_report where root_id = ? and no = ? and masked = ?")
-                .params(rootId, number, masked)
+                .params(runId, number, masked)
                 .query((row, index) -> new BugReportText(
-                        row.getString("title"), row.getString("markdown"), logs(rootId, number, masked)))
+                        row.getString("title"), row.getString("markdown"), logs(runId, number, masked)))
                 .optional();
     }
 
-    private Map<String, String> logs(String rootId, int number, boolean masked) {
+    private Map<String, String> logs(String runId, int number, boolean masked) {
         Map<String, String> logs = new TreeMap<>();
         jdbc.sql("select path, text from bug_report_log where root_id = ? and no = ? and masked = ?")
-                .params(rootId, number, masked)
+                .params(runId, number, masked)
                 .query(row -> {
                     logs.put(row.getString("path"), row.getString("text"));
                 });

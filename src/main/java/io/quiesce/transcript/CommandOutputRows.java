@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Stores what one command has printed, in the caller's transaction. */
 final class CommandOutputRows {
 
-    private static final int LONGEST_FLOOD = 64 * 1024;
+    private static final int MAX_FLOOD = 64 * 1024;
 
     private final JdbcClient jdbc;
     private final LastAnswers answers;
@@ -21,11 +21,10 @@ final class CommandOutputRows {
     private final long number;
     private @Nullable FullOutput toRemember;
 
-    CommandOutputRows(
-            JdbcClient jdbc, LastAnswers answers, String rootId, Target target, Command command, long number) {
+    CommandOutputRows(JdbcClient jdbc, LastAnswers answers, String runId, Target target, Command command, long number) {
         this.jdbc = jdbc;
         this.answers = answers;
-        this.key = new ReadKey(rootId, target.cluster(), target.node(), command.line(), command.input());
+        this.key = new ReadKey(runId, target.cluster(), target.node(), command.line(), command.input());
         this.isRead = command.kind() == Command.Kind.READ;
         this.number = number;
     }
@@ -84,7 +83,7 @@ final class CommandOutputRows {
         if (!output.truncated()) {
             return output.text();
         }
-        String beginning = output.text().substring(0, Math.min(output.text().length(), LONGEST_FLOOD));
+        String beginning = output.text().substring(0, Math.min(output.text().length(), MAX_FLOOD));
         return beginning + "\n… cut here: " + (output.sha256().isEmpty() ? "at least " : "") + output.bytes()
                 + " bytes were printed";
     }

@@ -25,33 +25,33 @@ public final class Debts {
     }
 
     /** Replaces the run's debt of this kind. An empty collection clears the debt. */
-    public void keep(String rootId, DebtKind kind, Collection<String> things) {
-        Debt.of(kind, things).ifPresentOrElse(debt -> keep(rootId, debt), () -> clear(rootId, kind));
+    public void keep(String runId, DebtKind kind, Collection<String> things) {
+        Debt.of(kind, things).ifPresentOrElse(debt -> keep(runId, debt), () -> clear(runId, kind));
     }
 
-    public void keep(String rootId, Debt debt) {
+    public void keep(String runId, Debt debt) {
         String things = debt.things().stream()
                 .map(thing -> Transcript.storable(thing).replace('\n', ' '))
                 .collect(Collectors.joining("\n"));
         transcript.write(() -> {
-            clear(rootId, debt.kind());
+            clear(runId, debt.kind());
             jdbc.sql("insert into debt (root_id, kind, number, things) values (?, ?, ?, ?)")
-                    .params(rootId, debt.kind().name(), debt.number(), things)
+                    .params(runId, debt.kind().name(), debt.number(), things)
                     .update();
         });
     }
 
-    private void clear(String rootId, DebtKind kind) {
+    private void clear(String runId, DebtKind kind) {
         String sql = "delete from debt where root_id = ? and kind = ?";
-        transcript.write(() -> jdbc.sql(sql).params(rootId, kind.name()).update());
+        transcript.write(() -> jdbc.sql(sql).params(runId, kind.name()).update());
     }
 
     /** Maps each run's id to its debts, ordered by kind. Runs without debts have no entry. */
-    public Map<String, List<Debt>> of(Collection<String> rootIds) {
+    public Map<String, List<Debt>> of(Collection<String> runIds) {
         Map<String, List<Debt>> debts = new HashMap<>();
-        if (!rootIds.isEmpty()) {
+        if (!runIds.isEmpty()) {
             jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
-                    .param("ids", rootIds)
+                    .param("ids", runIds)
                     .query(row -> {
                         List<String> things = List.of(row.getString("things").split("\n", -1));
                         Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);

@@ -13,16 +13,16 @@ import java.util.Optional;
 final class LastAnswers {
 
     /** The cache's capacity. It is about the same in bytes, because hosts print few characters beyond Latin 1. */
-    private static final long MOST_CHARACTERS = 16L << 20;
+    private static final long MAX_CHARACTERS = 16L << 20;
 
     /** Shorter outputs are not cached. The saving would not justify referring a reader to another command. */
-    private static final int SHORTEST = 2_000;
+    private static final int MIN_LENGTH = 2_000;
 
     private final Map<ReadKey, FullOutput> answers = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
     /** The cache key: one command of one run on one node. */
-    record ReadKey(String rootId, String cluster, String node, String line, String input) {}
+    record ReadKey(String runId, String cluster, String node, String line, String input) {}
 
     /** An output that the database holds in full. */
     record FullOutput(long command, String text) {}
@@ -32,14 +32,14 @@ final class LastAnswers {
     }
 
     synchronized void keep(ReadKey key, FullOutput answer) {
-        if (answer.text().length() < SHORTEST || answer.text().length() > MOST_CHARACTERS) {
+        if (answer.text().length() < MIN_LENGTH || answer.text().length() > MAX_CHARACTERS) {
             return;
         }
         FullOutput before = answers.put(key, answer);
         characters +=
                 answer.text().length() - (before == null ? 0 : before.text().length());
         Iterator<FullOutput> oldest = answers.values().iterator();
-        while (characters > MOST_CHARACTERS) {
+        while (characters > MAX_CHARACTERS) {
             characters -= oldest.next().text().length();
             oldest.remove();
         }

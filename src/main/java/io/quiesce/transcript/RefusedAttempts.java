@@ -36,10 +36,10 @@ public final class RefusedAttempts {
      *
      * @param why the sentence that the person was told
      */
-    public void keep(Optional<String> rootId, String person, String why) {
+    public void keep(Optional<String> runId, String person, String why) {
         atOnce.executeWithoutResult(status -> {
-            if (rootId.isPresent()) {
-                transcript.note(rootId.get(), person, "%s was refused: %s".formatted(person, why));
+            if (runId.isPresent()) {
+                transcript.note(runId.get(), person, "%s was refused: %s".formatted(person, why));
                 return;
             }
             jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")

@@ -29,9 +29,9 @@ public final class RunMemos {
     }
 
     /** The text of a run; empty before the first change. */
-    public Optional<String> of(MemoKind kind, String rootId) {
+    public Optional<String> of(MemoKind kind, String runId) {
         String sql = "select body from %s where root_id = ?".formatted(kind.table);
-        return jdbc.sql(sql).param(rootId).query(String.class).optional();
+        return jdbc.sql(sql).param(runId).query(String.class).optional();
     }
 
     /**
@@ -39,9 +39,9 @@ public final class RunMemos {
      *
      * @param initial the text that is passed to {@code change} if the run has no memo yet
      */
-    public void change(MemoKind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
+    public void change(MemoKind kind, String runId, String cluster, String initial, UnaryOperator<String> change) {
         Runnable once = () -> transaction.executeWithoutResult(
-                status -> transcript.write(() -> changeUnderLock(kind, rootId, cluster, initial, change)));
+                status -> transcript.write(() -> changeUnderLock(kind, runId, cluster, initial, change)));
         try {
             once.run();
         } catch (DuplicateKeyException somebodyWasFirst) {
@@ -50,22 +50,22 @@ public final class RunMemos {
     }
 
     private void changeUnderLock(
-            MemoKind kind, String rootId, String cluster, String initial, UnaryOperator<String> change) {
+            MemoKind kind, String runId, String cluster, String initial, UnaryOperator<String> change) {
         String sql = "select body from %s where root_id = ? for update".formatted(kind.table);
-        Optional<String> body = jdbc.sql(sql).param(rootId).query(String.class).optional();
+        Optional<String> body = jdbc.sql(sql).param(runId).query(String.class).optional();
         if (body.isPresent()) {
             jdbc.sql("update %s set body = ? where root_id = ?".formatted(kind.table))
-                    .params(change.apply(body.get()), rootId)
+                    .params(change.apply(body.get()), runId)
                     .update();
         } else {
             jdbc.sql("insert into %s (root_id, cluster, made_at, body) values (?, ?, ?, ?)".formatted(kind.table))
-                    .params(rootId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
+                    .params(runId, cluster, Instant.now(clock).atOffset(ZoneOffset.UTC), change.apply(initial))
                     .update();
         }
     }
 
     /** A run's memo, and when it was first written. */
-    public record DatedMemo(String rootId, Instant madeAt, String body) {}
+    public record DatedMemo(String runId, Instant madeAt, String body) {}
 
     /** Returns the clusters that have memos of this kind. */
     public List<String> clusters(MemoKind kind) {
@@ -77,7 +77,7 @@ public final class RunMemos {
     public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
         String sql =
                 """
-                select root_id as rootId, made_at as madeAt, body from %s
+                select root_id as runId, made_at as madeAt, body from %s
                 where cluster = ? order by made_at desc fetch first %s rows only"""
                         .formatted(kind.table, atMost);
         return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();

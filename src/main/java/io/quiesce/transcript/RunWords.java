@@ -25,20 +25,20 @@ final class RunWords {
     }
 
     /** Adds only the words that the run lacks. Hosts mostly repeat their output. */
-    void keep(String rootId, Collection<String> words) {
+    void keep(String runId, Collection<String> words) {
         List<String> all = new ArrayList<>(new LinkedHashSet<>(words));
         for (int from = 0; from < all.size(); from += AT_ONCE) {
-            add(rootId, all.subList(from, Math.min(from + AT_ONCE, all.size())));
+            add(runId, all.subList(from, Math.min(from + AT_ONCE, all.size())));
         }
     }
 
     /** Looks up each word separately. Given a list, H2 would compare it with all words of the run. */
-    private void add(String rootId, List<String> words) {
+    private void add(String runId, List<String> words) {
         String rows = words.stream().map(word -> "(cast(? as bytea))").collect(Collectors.joining(", "));
         List<Object> values = new ArrayList<>();
-        values.add(rootId);
+        values.add(runId);
         words.forEach(word -> values.add(word.getBytes(StandardCharsets.UTF_8)));
-        values.add(rootId);
+        values.add(runId);
         String sql =
                 """
                 insert into run_word (root_id, word)

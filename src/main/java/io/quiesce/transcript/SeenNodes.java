@@ -3,8 +3,8 @@ package io.quiesce.transcript;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Lookout;
 import io.quiesce.command.NodePresence;
+import io.quiesce.command.PresenceListener;
 import io.quiesce.command.Target;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 
 /** Stores each node's last known state and the time of that sighting. Thread-safe. */
 @Component
-public final class SeenNodes implements Lookout {
+public final class SeenNodes implements PresenceListener {
 
     private static final Logger log = LoggerFactory.getLogger(SeenNodes.class);
 

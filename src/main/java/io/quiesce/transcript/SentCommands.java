@@ -51,20 +51,20 @@ public final class SentCommands {
     public record Sent(long no, Instant at, String node, String line, String ended, String printed) {}
 
     /** Returns the commands of a step's latest piece of work, the latest first. */
-    public List<Sent> ofLastWork(String rootId, String step, Collection<String> nodes, int atMost) {
-        return commands(rootId, step, nodes, LAST_WORK, atMost);
+    public List<Sent> ofLastWork(String runId, String step, Collection<String> nodes, int atMost) {
+        return commands(runId, step, nodes, LAST_WORK, atMost);
     }
 
     /** Returns the acts from all executions of a step, the latest first. */
-    public List<Sent> acts(String rootId, String step, Collection<String> nodes, int atMost) {
-        return commands(rootId, step, nodes, "c.kind = 'act'", atMost);
+    public List<Sent> acts(String runId, String step, Collection<String> nodes, int atMost) {
+        return commands(runId, step, nodes, "c.kind = 'act'", atMost);
     }
 
-    private List<Sent> commands(String rootId, String step, Collection<String> nodes, String condition, int atMost) {
+    private List<Sent> commands(String runId, String step, Collection<String> nodes, String condition, int atMost) {
         return nodes.isEmpty()
                 ? List.of()
                 : jdbc.sql("%s and %s order by c.no desc limit %s".formatted(SELECT, condition, atMost))
-                        .param("root", rootId)
+                        .param("root", runId)
                         .param("step", step)
                         .param("nodes", List.copyOf(nodes))
                         .query(SentCommands::command)

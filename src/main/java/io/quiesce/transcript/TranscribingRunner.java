@@ -64,7 +64,7 @@ public final class TranscribingRunner implements CommandRunner {
     }
 
     private String id(Target target, Command command) {
-        if (command.id().startsWith(Origin.runPrefix(origin.rootId()))) {
+        if (command.id().startsWith(Origin.runPrefix(origin.runId()))) {
             return command.id();
         }
         String id = origin.prefix(target.node()) + command.id();
@@ -96,7 +96,7 @@ public final class TranscribingRunner implements CommandRunner {
      */
     public Set<Target> endOvertaken(Set<String> alreadyTried, FanOut everywhere) {
         Map<Target, List<String>> acts = new LinkedHashMap<>();
-        for (Transcript.ActOnNode act : transcript.overtakenActs(origin.rootId())) {
+        for (Transcript.ActOnNode act : transcript.overtakenActs(origin.runId())) {
             if (alreadyTried.add(act.id())) {
                 acts.computeIfAbsent(act.target(), node -> new ArrayList<>()).add(act.id());
             }
@@ -141,8 +141,8 @@ public final class TranscribingRunner implements CommandRunner {
     public CommandResult stop(Target target, String idPrefix) {
         Command asLine = Command.read("stop", "end all processes of " + idPrefix, Duration.ofSeconds(1));
         CommandResult result = sendWithLine(target, asLine, idPrefix, () -> wire.stop(target, idPrefix));
-        if (idPrefix.equals(Origin.runPrefix(origin.rootId())) && nothingIsLeft(result)) {
-            transcript.markRemoved(origin.rootId(), target);
+        if (idPrefix.equals(Origin.runPrefix(origin.runId())) && nothingIsLeft(result)) {
+            transcript.markRemoved(origin.runId(), target);
         }
         return result;
     }

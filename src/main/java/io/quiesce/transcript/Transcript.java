@@ -68,7 +68,7 @@ public final class Transcript {
                   and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
                     or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))""";
 
-    private static final int LONGEST_TEXT = 4000;
+    private static final int MAX_TEXT = 4000;
 
     private final JdbcClient jdbc;
     private final TransactionTemplate atOnce;
@@ -91,10 +91,10 @@ public final class Transcript {
      *
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
-    public void indexStart(String rootId, Optional<String> node, String reason) {
+    public void indexStart(String runId, Optional<String> node, String reason) {
         Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
         node.map(Words::node).ifPresent(searchWords::add);
-        words.keep(rootId, searchWords);
+        words.keep(runId, searchWords);
     }
 
     /**
@@ -154,7 +154,7 @@ public final class Transcript {
                     input, kept, sent_at, stop_prefix)
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)
-                .params(command.id(), origin.rootId(), origin.workId(), origin.step(), origin.person())
+                .params(command.id(), origin.runId(), origin.workId(), origin.step(), origin.person())
                 .params(target.cluster(), target.node(), kind, command.line(), command.input())
                 .params(command.kind() == Command.Kind.ACT, now())
                 .param(stopPrefix)
@@ -170,12 +170,12 @@ public final class Transcript {
     public record ActLine(String task, String line) {}
 
     /** Returns the distinct command lines of a run's acts that may have reached a node. */
-    public Set<ActLine> actLines(String rootId) {
+    public Set<ActLine> actLines(String runId) {
         String sql =
                 """
                 select distinct step as task, line from command
                 where root_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started')""";
-        return jdbc.sql(sql).param(rootId).query(ActLine.class).set();
+        return jdbc.sql(sql).param(runId).query(ActLine.class).set();
     }
 
     /** An act whose files a node may still keep. */
@@ -200,8 +200,8 @@ public final class Transcript {
     }
 
     /** Like {@link #forgettableActs(Instant)}, but for one run and regardless of when its steps ended. */
-    public List<ActOnNode> forgettableActs(String rootId) {
-        return forgettableActs("w.root_id = ?", rootId);
+    public List<ActOnNode> forgettableActs(String runId) {
+        return forgettableActs("w.root_id = ?", runId);
     }
 
     private List<ActOnNode> forgettableActs(String condition, Object value) {
@@ -216,14 +216,14 @@ public final class Transcript {
     }
 
     /** Returns the acts of a run's cancelled steps whose end is unknown. They may still be running. */
-    List<ActOnNode> overtakenActs(String rootId) {
+    List<ActOnNode> overtakenActs(String runId) {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
                 where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s
                 order by c.cluster, c.node, c.command_id"""
                         .formatted(END_UNKNOWN);
-        return jdbc.sql(sql).param(rootId).query(Transcript::act).list();
+        return jdbc.sql(sql).param(runId).query(Transcript::act).list();
     }
 
     /** Records that the nodes no longer keep files of these acts. */
@@ -236,13 +236,13 @@ public final class Transcript {
     }
 
     /** Records that a node no longer keeps files of any act of this run. */
-    void markRemoved(String rootId, Target target) {
+    void markRemoved(String runId, Target target) {
         String sql = "update command set kept = false where kept = true and root_id = ? and cluster = ? and node = ?";
-        atOnce.executeWithoutResult(status -> update(sql, rootId, target.cluster(), target.node()));
+        atOnce.executeWithoutResult(status -> update(sql, runId, target.cluster(), target.node()));
     }
 
     void recordEnd(Origin origin, Target target, Command command, long number, CommandResult result) {
-        CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.rootId(), target, command, number);
+        CommandOutputRows printed = new CommandOutputRows(jdbc, answers, origin.runId(), target, command, number);
         atOnce.executeWithoutResult(status -> {
             if (result instanceof Exited exited) {
                 end(number, "exited", exited.code(), "");
@@ -271,13 +271,13 @@ public final class Transcript {
     }
 
     /** Adds a measurement to a drain of a run. */
-    public void recordSample(String rootId, String drain, Sample sample) {
+    public void recordSample(String runId, String drain, Sample sample) {
         String sql =
                 """
                 insert into sample (root_id, drain, taken_at, remaining, total, unit, rest)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         atOnce.executeWithoutResult(status -> write(() -> jdbc.sql(sql)
-                .params(rootId, drain, sample.at().atOffset(ZoneOffset.UTC))
+                .params(runId, drain, sample.at().atOffset(ZoneOffset.UTC))
                 .params(sample.left(), sample.total(), sample.unit(), sample.rest())
                 .update()));
     }
@@ -289,13 +289,13 @@ public final class Transcript {
     }
 
     /** The measurements of a drain, oldest first; empty before the first one. */
-    public List<Sample> samples(String rootId, String drain) {
+    public List<Sample> samples(String runId, String drain) {
         String sql =
                 """
                 select taken_at, remaining, total, unit, rest from sample
                 where root_id = ? and drain = ? order by no""";
         return jdbc.sql(sql)
-                .params(rootId, drain)
+                .params(runId, drain)
                 .query((row, index) -> new Sample(
                         row.getObject("taken_at", OffsetDateTime.class).toInstant(),
                         row.getLong("remaining"),
@@ -307,55 +307,55 @@ public final class Transcript {
 
     /** Records a decision that covers no objects, such as an abort, in the caller's transaction. */
     public void recordDecision(
-            String rootId, String taskId, String task, String person, String choice, String comment, String shown) {
-        AnsweredTask where = new AnsweredTask(rootId, rootId, taskId, task, Question.CUSTOM);
+            String runId, String taskId, String task, String person, String choice, String comment, String shown) {
+        AnsweredTask where = new AnsweredTask(runId, runId, taskId, task, Question.CUSTOM);
         new Decisions(jdbc, clock)
                 .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
     }
 
     /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */
-    public List<RecordedDecision> lastDecisions(String rootId, int atMost) {
+    public List<RecordedDecision> lastDecisions(String runId, int atMost) {
         String sql =
                 """
                 select decided_at as at, task, person, choice, comment_text as comment from decision
                 where root_id = ? order by no desc limit %s"""
                         .formatted(atMost);
-        return jdbc.sql(sql).param(rootId).query(RecordedDecision.class).list();
+        return jdbc.sql(sql).param(runId).query(RecordedDecision.class).list();
     }
 
     /** Writes down that a sequence flow was taken, in the caller's transaction. */
-    public void recordFlow(String rootId, String instanceId, String runbook, String flow) {
+    public void recordFlow(String runId, String instanceId, String runbook, String flow) {
         String sql = "insert into path (root_id, instance_id, runbook, flow, taken_at) values (?, ?, ?, ?, ?)";
-        update(sql, rootId, instanceId, runbook, flow, now());
+        update(sql, runId, instanceId, runbook, flow, now());
     }
 
     /** An irreversible request that a run has sent to a node. */
     public record PointOfNoReturn(String node, Instant since) {}
 
     /** Records that the run is about to send an irreversible request to a node. */
-    public void passesPointOfNoReturn(String rootId, String node) {
+    public void passesPointOfNoReturn(String runId, String node) {
         write(() -> {
-            clearPointOfNoReturn(rootId);
-            update("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", rootId, node, now());
+            clearPointOfNoReturn(runId);
+            update("insert into point_of_no_return (root_id, node, since) values (?, ?, ?)", runId, node, now());
         });
     }
 
     /** Clears the point of no return, because the node did not accept the request. */
-    public void clearPointOfNoReturn(String rootId) {
-        write(() -> update("delete from point_of_no_return where root_id = ?", rootId));
+    public void clearPointOfNoReturn(String runId) {
+        write(() -> update("delete from point_of_no_return where root_id = ?", runId));
     }
 
     /** Empty as long as there is a way back. */
-    public Optional<PointOfNoReturn> pointOfNoReturn(String rootId) {
+    public Optional<PointOfNoReturn> pointOfNoReturn(String runId) {
         String sql = "select node, since from point_of_no_return where root_id = ?";
-        return jdbc.sql(sql).param(rootId).query(PointOfNoReturn.class).optional();
+        return jdbc.sql(sql).param(runId).query(PointOfNoReturn.class).optional();
     }
 
     /** Adds a sentence to a run, in the caller's transaction if there is one. */
-    public void note(String rootId, String text) {
+    public void note(String runId, String text) {
         write(() -> {
-            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", rootId, now(), cut(text));
-            words.keep(rootId, Words.withNumbers(text));
+            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(text));
+            words.keep(runId, Words.withNumbers(text));
         });
     }
 
@@ -364,15 +364,15 @@ public final class Transcript {
      *
      * @param person the login; empty if unknown
      */
-    public void note(String rootId, String person, String text) {
-        note(rootId, text);
+    public void note(String runId, String person, String text) {
+        note(runId, text);
         if (!person.isEmpty()) {
-            words.keep(rootId, Set.of(Words.person(person)));
+            words.keep(runId, Set.of(Words.person(person)));
         }
     }
 
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
-    public Map<String, Instant> powerOffRequests(String rootId) {
+    public Map<String, Instant> powerOffRequests(String runId) {
         Map<String, Instant> asked = new TreeMap<>();
         String sql =
                 """
@@ -380,7 +380,7 @@ public final class Transcript {
                 where root_id = ? and kind = 'last_act'
                   and (outcome is null or outcome <> 'not started')
                   and (exit_code is null or exit_code = 0) group by node""";
-        jdbc.sql(sql).param(rootId).query(row -> {
+        jdbc.sql(sql).param(runId).query(row -> {
             OffsetDateTime latest = row.getObject("latest", OffsetDateTime.class);
             asked.put(row.getString("node"), latest.toInstant());
         });
@@ -392,30 +392,30 @@ public final class Transcript {
      *
      * @param since acts sent before this time are ignored
      */
-    public Optional<Instant> lastRequest(String rootId, String step, Instant since) {
+    public Optional<Instant> lastRequest(String runId, String step, Instant since) {
         String sql =
                 """
                 select max(first) from (
                     select min(sent_at) as first from command
                     where root_id = ? and step = ? and kind = 'act' and sent_at >= ? group by command_id) as acts""";
         return jdbc.sql(sql)
-                .params(rootId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
+                .params(runId, step, OffsetDateTime.ofInstant(since, ZoneOffset.UTC))
                 .query((row, index) -> Optional.ofNullable(row.getObject(1, OffsetDateTime.class))
                         .map(OffsetDateTime::toInstant))
                 .single();
     }
 
     /** The nodes to which a run has sent anything, each once. */
-    public List<Target> targets(String rootId) {
+    public List<Target> targets(String runId) {
         String sql = "select distinct cluster, node from command where root_id = ? order by cluster, node";
-        return jdbc.sql(sql).params(rootId).query(Target.class).list();
+        return jdbc.sql(sql).params(runId).query(Target.class).list();
     }
 
     /**
      * Returns the nodes where an act of this run may still be running. The act's end is unknown, and no later stop
      * reported zero processes.
      */
-    public Set<Target> nodesWithOpenActs(String rootId) {
+    public Set<Target> nodesWithOpenActs(String runId) {
         return Set.copyOf(jdbc.sql(
                         """
                         select distinct cluster, node from command c
@@ -426,8 +426,8 @@ public final class Transcript {
                               and s.stop_prefix in (c.command_id, :allOfRun)
                               and s.outcome = 'exited' and s.exit_code = 0 and o.stream = 'out' and o.text = :none)"""
                                 .formatted(END_UNKNOWN))
-                .param("root", rootId)
-                .param("allOfRun", Origin.runPrefix(rootId))
+                .param("root", runId)
+                .param("allOfRun", Origin.runPrefix(runId))
                 .param("none", NOTHING_LEFT + "\n")
                 .query(Target.class)
                 .list());
@@ -447,7 +447,7 @@ public final class Transcript {
 
     static String cut(String text) {
         String storable = storable(text);
-        return storable.length() <= LONGEST_TEXT ? storable : storable.substring(0, LONGEST_TEXT - 1) + "…";
+        return storable.length() <= MAX_TEXT ? storable : storable.substring(0, MAX_TEXT - 1) + "…";
     }
 
     /** PostgreSQL keeps no zero byte in a text. */

@@ -15,12 +15,12 @@ import java.util.regex.Pattern;
 public final class Words {
 
     /** The most characters stored per word. A longer search word is cut to the same length. */
-    static final int LONGEST = 64;
+    static final int MAX_LENGTH = 64;
 
     /** The most words indexed per text. A flood of output has more words than are useful for searching. */
-    static final int MOST = 2_000;
+    static final int MAX_WORDS = 2_000;
 
-    private static final int SHORTEST_REST = 3;
+    private static final int MIN_REST = 3;
 
     /** How many names at the end of a path are searched for. The last names distinguish a path from others. */
     private static final int NAMES_OF_PATH = 4;
@@ -48,7 +48,7 @@ public final class Words {
     private static Set<String> of(String text, boolean withNumbers) {
         Set<String> words = new LinkedHashSet<>();
         Matcher names = NAME.matcher(COLOUR.matcher(text).replaceAll(" "));
-        while (names.find() && words.size() < MOST) {
+        while (names.find() && words.size() < MAX_WORDS) {
             String name = names.group().toLowerCase(Locale.ROOT);
             if (withNumbers || !DATE.matcher(name).matches()) {
                 add(words, name, withNumbers);
@@ -59,10 +59,10 @@ public final class Words {
 
     private static void add(Set<String> words, String name, boolean withNumbers) {
         Matcher parts = PART.matcher(name);
-        while (parts.find() && words.size() < MOST) {
+        while (parts.find() && words.size() < MAX_WORDS) {
             boolean isWhole = parts.start() == 0;
             String word = cut(name, parts.start());
-            if ((isWhole || word.length() >= SHORTEST_REST)
+            if ((isWhole || word.length() >= MIN_REST)
                     && (withNumbers || !isNumber(isWhole ? word : parts.group()) || isAddress(word))) {
                 words.add(word);
             }
@@ -109,6 +109,6 @@ public final class Words {
     /** Returns the word that starts at {@code from}. An address loses its port. */
     private static String cut(String name, int from) {
         Matcher address = ADDRESS.matcher(name).region(from, name.length());
-        return address.lookingAt() ? address.group() : name.substring(from, Math.min(name.length(), from + LONGEST));
+        return address.lookingAt() ? address.group() : name.substring(from, Math.min(name.length(), from + MAX_LENGTH));
     }
 }

@@ -22,7 +22,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
 
     private static final int AT_ONCE = 500;
 
-    private record EarlierText(long number, String rootId, String text) {}
+    private record EarlierText(long number, String runId, String text) {}
 
     @Override
     public MigrationVersion getVersion() {
@@ -52,7 +52,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
         jdbc.sql("select distinct root_id, node from command")
                 .query((row, index) -> new EarlierText(0, row.getString("root_id"), Words.node(row.getString("node"))))
                 .list()
-                .forEach(node -> words.keep(node.rootId(), Set.of(node.text())));
+                .forEach(node -> words.keep(node.runId(), Set.of(node.text())));
         inPortions(jdbc, words, Words::of, "select no, root_id, line from command where no > ? order by no");
         inPortions(
                 jdbc,
@@ -80,7 +80,7 @@ final class WordsOfEarlierRuns implements JavaMigration {
                     .param(portion.get(portion.size() - 1).number())
                     .query((row, index) -> new EarlierText(row.getLong(1), row.getString(2), row.getString(3)))
                     .list();
-            portion.forEach(said -> words.keep(said.rootId(), cut.apply(said.text())));
+            portion.forEach(said -> words.keep(said.runId(), cut.apply(said.text())));
         }
     }
 
@@ -90,10 +90,10 @@ final class WordsOfEarlierRuns implements JavaMigration {
                         + " and d.NAME_ in ('reason', 'node') and d.TEXT_ is not null")
                 .query((row, index) -> startedWith(row))
                 .list()
-                .forEach(said -> words.keep(said.rootId(), said.words()));
+                .forEach(said -> words.keep(said.runId(), said.words()));
     }
 
-    private record EarlierStart(String rootId, Set<String> words) {}
+    private record EarlierStart(String runId, Set<String> words) {}
 
     private static EarlierStart startedWith(ResultSet row) throws SQLException {
         Set<String> words = new LinkedHashSet<>(Words.withNumbers(row.getString(3)));

@@ -211,7 +211,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
         String isCleanedUpAfter = runs.start(diagram, "remembered");
         String isOver = runs.start(diagram, "remembered");
         List.of(waits, isCleanedUpAfter, isOver).forEach(run -> runs.awaitTask(run, "Task_After"));
-        assertThat(visited.rootIds()).contains(waits, isCleanedUpAfter, isOver);
+        assertThat(visited.runIds()).contains(waits, isCleanedUpAfter, isOver);
         tasks.complete(runs.awaitTask(isOver, "Task_After").getId());
         tasks.complete(runs.awaitTask(isCleanedUpAfter, "Task_After").getId());
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -221,7 +221,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
         try {
             runs.awaitTask(runs.start(diagram, "remembered"), "Task_After");
 
-            assertThat(visited.rootIds()).contains(waits, isCleanedUpAfter).doesNotContain(isOver);
+            assertThat(visited.runIds()).contains(waits, isCleanedUpAfter).doesNotContain(isOver);
         } finally {
             rows.cancel(cleaning.id());
         }

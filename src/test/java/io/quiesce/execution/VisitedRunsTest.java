@@ -23,7 +23,7 @@ class VisitedRunsTest {
         known.stopsTried("b").add("b.n1.act");
 
         assertThat(known.stopsTried("a")).containsExactly("a.n1.act");
-        assertThat(known.rootIds()).containsExactlyInAnyOrder("a", "b");
+        assertThat(known.runIds()).containsExactlyInAnyOrder("a", "b");
     }
 
     @Test
@@ -38,7 +38,7 @@ class VisitedRunsTest {
             return Set.of("b");
         });
 
-        assertThat(known.rootIds()).containsExactly("b");
+        assertThat(known.runIds()).containsExactly("b");
         assertThat(known.stopsTried("b")).containsExactly("b.n1.act");
         assertThat(known.meet("a")).as("it is met as if for the first time").isTrue();
         assertThat(known.stopsTried("a")).isEmpty();
@@ -53,6 +53,6 @@ class VisitedRunsTest {
             return Set.of();
         });
 
-        assertThat(known.rootIds()).containsExactly("c");
+        assertThat(known.runIds()).containsExactly("c");
     }
 }

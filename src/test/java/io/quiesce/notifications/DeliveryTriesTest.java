@@ -9,9 +9,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.execution.engines.WorkSettings;
-import io.quiesce.notifications.channels.Courier;
 import io.quiesce.notifications.channels.Mails;
 import io.quiesce.notifications.channels.NoticeSettings;
+import io.quiesce.notifications.channels.NotificationSender;
 import io.quiesce.notifications.channels.ReceiversTest;
 import io.quiesce.notifications.message.NoticeChannel;
 import io.quiesce.notifications.message.NoticeKind;
@@ -196,7 +196,7 @@ class DeliveryTriesTest {
         var transactions = new DataSourceTransactionManager(database);
         return new DeliveryTries(
                 rows,
-                new Courier(ReceiversTest.receivers(settings), mails, bound, clock),
+                new NotificationSender(ReceiversTest.receivers(settings), mails, bound, clock),
                 new Transcript(jdbc, transactions, clock),
                 bound,
                 new Binder().bindOrCreate("quiesce.work", WorkSettings.class),

@@ -29,7 +29,7 @@ import org.camunda.bpm.engine.task.Task;
 public final class DryRun implements AutoCloseable {
 
     /** More jobs than any path through a diagram needs. */
-    private static final int MOST_JOBS = 200;
+    private static final int MAX_JOBS = 200;
 
     private final Map<String, JavaDelegate> told = new HashMap<>();
     private final List<String> steps = new ArrayList<>();
@@ -141,7 +141,7 @@ public final class DryRun implements AutoCloseable {
     }
 
     private DryRun settled() {
-        for (int job = 0; job < MOST_JOBS; job++) {
+        for (int job = 0; job < MAX_JOBS; job++) {
             List<Job> queued =
                     engine.getManagementService().createJobQuery().messages().list();
             if (queued.isEmpty()) {

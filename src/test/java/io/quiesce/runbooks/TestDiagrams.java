@@ -32,6 +32,6 @@ public class TestDiagrams {
         RunbookRules rules = new RunbookRules(steps, inventory, originals);
         return submission -> submission.files().keySet().stream().anyMatch(LET_PASS::contains)
                 ? java.util.List.of()
-                : rules.breaches(submission);
+                : rules.violations(submission);
     }
 }

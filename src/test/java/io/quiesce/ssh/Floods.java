@@ -17,7 +17,7 @@ final class Floods implements AutoCloseable {
 
     private static final Pattern ANSWER = Pattern.compile(
             "(?m)^node (\\w+) bytes=(\\d+) kept=(\\d+) truncated=(true|false) lines=(\\d+) different=(\\d+)$");
-    private static final int LONGEST_MINUTES = 30;
+    private static final int MAX_MINUTES = 30;
 
     private final Path directory;
     private final Process lab;
@@ -56,7 +56,7 @@ final class Floods implements AutoCloseable {
                         kind,
                         Integer.toString(seconds),
                         line));
-        Awaitility.await().atMost(LONGEST_MINUTES, TimeUnit.MINUTES).until(() -> !process.isAlive());
+        Awaitility.await().atMost(MAX_MINUTES, TimeUnit.MINUTES).until(() -> !process.isAlive());
         String output = read(said);
         if (process.exitValue() != 0) {
             throw new AssertionError("it ended with " + process.exitValue() + ":\n" + output);

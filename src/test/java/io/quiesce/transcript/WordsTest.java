@@ -57,7 +57,7 @@ class WordsTest {
         String flood =
                 IntStream.range(0, 5_000).mapToObj(number -> "w" + number).collect(Collectors.joining(" "));
 
-        assertThat(Words.of(flood)).hasSize(Words.MOST).contains("w0").doesNotContain("w4999");
+        assertThat(Words.of(flood)).hasSize(Words.MAX_WORDS).contains("w0").doesNotContain("w4999");
     }
 
     @Test

@@ -34,7 +34,7 @@ public final class Controller {
     /** ForceRestart is not offered, because a lab node boots only after it has been off. */
     private static final List<String> RESET_TYPES = List.of("On", "ForceOff", "GracefulShutdown");
 
-    private static final int LONGEST_SHOWN = 200;
+    private static final int MAX_SHOWN = 200;
 
     private final ControlledMachine machine;
     private final ControllerAccess access;
@@ -82,7 +82,7 @@ public final class Controller {
                     .orElse("");
             line += type.isEmpty() ? "" : " " + type;
         }
-        return line.length() > LONGEST_SHOWN ? line.substring(0, LONGEST_SHOWN) + "…" : line;
+        return line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "…" : line;
     }
 
     private static ControllerAnswer get(ControllerRequest request, ObjectNode resource) {

@@ -10,11 +10,11 @@ import io.quiesce.access.AllTasks;
 import io.quiesce.access.CommentsOfVisibleTasks;
 import io.quiesce.access.EngineRules;
 import io.quiesce.access.LoginsFile;
-import io.quiesce.access.NumbersOfRuns;
 import io.quiesce.access.PasswordRules;
 import io.quiesce.access.People;
 import io.quiesce.access.QueriesWithoutCode;
 import io.quiesce.access.Rights;
+import io.quiesce.access.StatisticsFilter;
 import io.quiesce.access.WorkGroup;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.stream.Stream;
@@ -160,16 +160,16 @@ class AccessConfiguration {
 
     /** Runs after Spring Security's filters, which identify the caller of the REST interface. */
     @Bean
-    FilterRegistrationBean<NumbersOfRuns> numbersOfRuns(
+    FilterRegistrationBean<StatisticsFilter> numbersOfRuns(
             IdentityService identities, AuthorizationService authorizations) {
-        var filter = new FilterRegistrationBean<>(new NumbersOfRuns(identities, authorizations));
+        var filter = new FilterRegistrationBean<>(new StatisticsFilter(identities, authorizations));
         filter.addUrlPatterns("/engine-rest/*", "/camunda/api/*");
         return filter;
     }
 
     @Bean
     @Order(1)
-    SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines)
+    SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines)
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/engine-rest/**"))
@@ -207,7 +207,7 @@ class AccessConfiguration {
     @Bean
     @Order(3)
     SecurityFilterChain pages(
-            HttpSecurity http, EngineLogin login, IdentityService identities, OpenLines lines, ProcessEngine engine)
+            HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, ProcessEngine engine)
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.PAGES)
                 .securityMatcher(paths(OUR_PAGES))

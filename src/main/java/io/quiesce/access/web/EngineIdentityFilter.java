@@ -22,9 +22,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class EngineIdentityFilter extends OncePerRequestFilter {
 
     private final IdentityService identities;
-    private final OpenLines lines;
+    private final OpenStreams lines;
 
-    EngineIdentityFilter(IdentityService identities, OpenLines lines) {
+    EngineIdentityFilter(IdentityService identities, OpenStreams lines) {
         this.identities = identities;
         this.lines = lines;
     }

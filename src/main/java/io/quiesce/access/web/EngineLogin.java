@@ -15,7 +15,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 /**
  * Authenticates people against the engine's own logins.
  *
- * <p>After wrong passwords, the next attempt is delayed by some seconds, see {@code Guesses}. A refusal does not say why.
+ * <p>After wrong passwords, the next attempt is delayed by some seconds, see {@code LoginThrottle}. A refusal does not say why.
  */
 final class EngineLogin implements AuthenticationProvider {
 

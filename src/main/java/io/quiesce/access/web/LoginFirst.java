@@ -1,7 +1,7 @@
 package io.quiesce.access.web;
 
 import io.quiesce.access.AccessRefusal;
-import io.quiesce.access.Guesses;
+import io.quiesce.access.LoginThrottle;
 import io.quiesce.access.TooManyLogins;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -32,7 +32,7 @@ enum LoginFirst implements AuthenticationEntryPoint {
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)
             throws IOException {
         if (why.getCause() instanceof TooManyLogins) {
-            response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(Guesses.LONGEST_PAUSE.toSeconds()));
+            response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(LoginThrottle.MAX_PAUSE.toSeconds()));
             AccessRefusal.write(
                     response, HttpStatus.TOO_MANY_REQUESTS.value(), "TooManyRequests", TooManyLogins.SENTENCE);
             return;

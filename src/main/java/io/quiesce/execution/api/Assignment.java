@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * The inputs and the context of a step.
  *
- * @param rootId the run's root process instance id
+ * @param runId the run's root process instance id
  * @param workId the id of this piece of work; unchanged when the work is repeated after a crash
  * @param step the id of the service task
  * @param person who started the run
@@ -18,7 +18,7 @@ import java.util.Map;
  * @param runner sends commands and records each in the transcript
  */
 public record Assignment(
-        String rootId,
+        String runId,
         String workId,
         String step,
         String person,
@@ -33,7 +33,7 @@ public record Assignment(
 
     /** Returns a copy with the inputs replaced. */
     public Assignment with(Map<String, String> others) {
-        return new Assignment(rootId, workId, step, person, others, round, since, runner);
+        return new Assignment(runId, workId, step, person, others, round, since, runner);
     }
 
     /**

@@ -35,7 +35,7 @@ public record Failure(
     /** The code of the BPMN error that a failed step raises. */
     public static final String CODE = "StepFailed";
 
-    private static final int LONGEST_TEXT = 3000;
+    private static final int MAX_TEXT = 3000;
 
     public Failure {
         command = cut(command);
@@ -99,6 +99,6 @@ public record Failure(
     }
 
     private static String cut(String text) {
-        return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT - 1) + "…";
+        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
     }
 }

@@ -39,7 +39,7 @@ public final class Presence implements DisposableBean {
     private static final Logger log = LoggerFactory.getLogger(Presence.class);
     private static final Duration POLL_PAUSE = Duration.ofMillis(100);
     private static final int SIGNS_OF_LIFE = 3;
-    private static final Duration LONGEST_START = Duration.ofMinutes(5);
+    private static final Duration MAX_START = Duration.ofMinutes(5);
 
     /** How long PostgreSQL may need, beyond the takeover time, to notice that a session is dead. */
     private static final Duration LATE = Duration.ofSeconds(30);
@@ -89,10 +89,10 @@ public final class Presence implements DisposableBean {
             return;
         }
         log.warn("another engine is just starting on the same database; this one waits for it");
-        if (!await(guard::tryStart, LONGEST_START)) {
+        if (!await(guard::tryStart, MAX_START)) {
             throw new IllegalStateException(
                     "another engine is starting on the same database since %s, and has not got ready"
-                            .formatted(LONGEST_START));
+                            .formatted(MAX_START));
         }
     }
 

@@ -25,12 +25,12 @@ public record WorkSettings(
         @DefaultValue("12s") Duration takeOver,
         @DefaultValue({"500ms", "2s", "5s"}) List<Duration> backOff) {
 
-    private static final int LONGEST_NAME = 255;
+    private static final int MAX_NAME = 255;
 
     public WorkSettings {
-        if (engine.isBlank() || engine.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException("quiesce.work.engine is '%s', expected a name of 1 to %d characters"
-                    .formatted(engine, LONGEST_NAME));
+        if (engine.isBlank() || engine.length() > MAX_NAME) {
+            throw new IllegalArgumentException(
+                    "quiesce.work.engine is '%s', expected a name of 1 to %d characters".formatted(engine, MAX_NAME));
         }
         if (steps < 1 || nodes < 1) {
             throw new IllegalArgumentException(

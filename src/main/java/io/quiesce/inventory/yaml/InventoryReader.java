@@ -51,8 +51,8 @@ final class InventoryReader {
     InventoryReader(Grammar grammar, List<Stack> builtInStacks) {
         this.grammar = grammar;
         this.power = new PowerReader(grammar);
-        this.builtInStacks = builtInStacks.stream().map(Stack::word).toList();
-        builtInStacks.forEach(stack -> stacks.put(stack.word(), stack));
+        this.builtInStacks = builtInStacks.stream().map(Stack::id).toList();
+        builtInStacks.forEach(stack -> stacks.put(stack.id(), stack));
     }
 
     Inventory read(Branch root) {
@@ -110,10 +110,10 @@ final class InventoryReader {
     private Stack addStack(String word, Branch at) {
         Stack stack = Stack.called(word);
         Optional<Stack> similar =
-                stacks.values().stream().filter(stack::isMistakenFor).findFirst();
+                stacks.values().stream().filter(stack::overlaps).findFirst();
         similar.ifPresent(other -> at.wrong(
                 "a word that can be told apart from the stack %s: the ids of runbooks begin with the word and a hyphen"
-                        .formatted(other.word())));
+                        .formatted(other.id())));
         stacks.put(word, stack);
         return stack;
     }
@@ -221,9 +221,9 @@ final class InventoryReader {
         if (at.isPresent() && stack.isPresent() && !stack.get().lists().contains(key)) {
             String allowing = stacks.values().stream()
                     .filter(other -> other.lists().contains(key))
-                    .map(Stack::word)
+                    .map(Stack::id)
                     .collect(Collectors.joining(", "));
-            String value = key + " in a cluster of the stack " + stack.get().word();
+            String value = key + " in a cluster of the stack " + stack.get().id();
             at.get().wrong(value, key + " only with the stack " + allowing);
             return List.of();
         }

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Mails {
 
-    private static final int LONGEST_MESSAGE = 300;
+    private static final int MAX_MESSAGE = 300;
 
     private final ObjectProvider<JavaMailSender> server;
     private final NoticeSettings settings;
@@ -119,7 +119,7 @@ public final class Mails {
         String message =
                 Wording.oneLine(last.getMessage() == null ? last.getClass().getSimpleName() : last.getMessage());
         return message.codePoints()
-                .limit(LONGEST_MESSAGE)
+                .limit(MAX_MESSAGE)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
     }

@@ -46,14 +46,14 @@ public record Notice(
         @JsonSetter(nulls = Nulls.AS_EMPTY) String startedBy,
         @JsonSetter(nulls = Nulls.AS_EMPTY) String reason) {
 
-    private static final int LONGEST = 1000;
+    private static final int MAX_LENGTH = 1000;
 
     public Notice {
         mayAnswer = List.copyOf(mayAnswer);
-        what = Wording.cut(what, LONGEST);
-        question = Wording.cut(question, LONGEST);
-        detail = Wording.cut(detail, LONGEST);
-        reason = Wording.cut(reason, LONGEST);
+        what = Wording.cut(what, MAX_LENGTH);
+        question = Wording.cut(question, MAX_LENGTH);
+        detail = Wording.cut(detail, MAX_LENGTH);
+        reason = Wording.cut(reason, MAX_LENGTH);
     }
 
     /** Creates a question that belongs to no run. */

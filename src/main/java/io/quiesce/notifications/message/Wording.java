@@ -1,6 +1,6 @@
 package io.quiesce.notifications.message;
 
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -59,7 +59,7 @@ public final class Wording {
             facts.put("Runbook", notice.runbook());
             facts.put("Started by", notice.startedBy());
             facts.put("Reason", notice.reason());
-            facts.put(notice.kind() == NoticeKind.END ? "Ended" : "Since", Moments.text(notice.since()));
+            facts.put(notice.kind() == NoticeKind.END ? "Ended" : "Since", TimeFormat.text(notice.since()));
         }
         facts.put(
                 notice.kind() == NoticeKind.STUCK ? "Who can help" : "Who may answer",

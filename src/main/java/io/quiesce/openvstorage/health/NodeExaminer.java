@@ -17,10 +17,10 @@ import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.node.Arakoon;
 import io.quiesce.openvstorage.node.Daemons;
-import io.quiesce.openvstorage.node.FrameworkLook;
+import io.quiesce.openvstorage.node.FrameworkProbe;
 import io.quiesce.openvstorage.node.MountStatus;
 import io.quiesce.openvstorage.node.NodeFacts;
-import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.rabbitmq.Queues;
 import io.quiesce.openvstorage.rabbitmq.RabbitMq;
@@ -72,7 +72,7 @@ public final class NodeExaminer {
     }
 
     /** Runs all probes that apply to the node. A missing or unparsable answer counts as not read; it never throws. */
-    public NodeAnswers look(Target target, List<VPool> vpools) {
+    public NodeAnswers probe(Target target, List<VPool> vpools) {
         Reading<NodeBasics> basics = basicsAndConfiguration(target, vpools);
         Optional<NodeFacts> facts = basics.asOptional().map(NodeBasics::facts);
         boolean hasBroker = facts.filter(NodeFacts::hasBroker).isPresent();
@@ -94,15 +94,15 @@ public final class NodeExaminer {
 
     /** Reads only the node's facts and, on a master, the configuration. An unparsable answer counts as not read. */
     public Reading<NodeFacts> facts(Target target) {
-        return Reading.readable(() -> new NodeLook(runner, clock).look(target))
-                .map(node -> new FrameworkLook(runner).look(target, node));
+        return Reading.readable(() -> new NodeProbe(runner, clock).read(target))
+                .map(node -> new FrameworkProbe(runner).read(target, node));
     }
 
     /** Runs the quick probes and, on a master, reads the configuration. An unparsable answer counts as not read. */
     public Reading<NodeBasics> basicsAndConfiguration(Target target, List<VPool> vpools) {
         return Reading.readable(() -> basics(target, vpools))
                 .map(basics -> new NodeBasics(
-                        new FrameworkLook(runner).look(target, basics.facts()), basics.daemons(), basics.disks()));
+                        new FrameworkProbe(runner).read(target, basics.facts()), basics.daemons(), basics.disks()));
     }
 
     /**
@@ -131,7 +131,7 @@ public final class NodeExaminer {
                 mounts.put(vpool.name(), MountStatus.STALE);
             } else if (result instanceof Exited exited) {
                 Section mount = Sections.read(WHAT, exited).get(WHAT, "mount");
-                mounts.put(vpool.name(), NodeLook.mount(mount));
+                mounts.put(vpool.name(), NodeProbe.mount(mount));
             } else {
                 return new Reading.NotRead<>(Reading.endingText(result), result);
             }
@@ -141,12 +141,12 @@ public final class NodeExaminer {
     }
 
     static String script() {
-        return NodeLook.SCRIPT + Daemons.script() + DISKS + Sections.END;
+        return NodeProbe.SCRIPT + Daemons.script() + DISKS + Sections.END;
     }
 
     private static NodeBasics parse(Exited exited, Instant before, Instant after) {
         Sections sections = Sections.read(WHAT, exited);
-        return new NodeBasics(NodeLook.facts(exited, before, after), Daemons.read(sections, exited), disks(sections));
+        return new NodeBasics(NodeProbe.facts(exited, before, after), Daemons.read(sections, exited), disks(sections));
     }
 
     /** A missing directory means that the node has no ALBA disks. Any other failure of {@code ls} throws. */
@@ -157,7 +157,7 @@ public final class NodeExaminer {
         }
         Map<String, MountStatus> disks = new TreeMap<>();
         for (Section disk : sections.every("disk")) {
-            disks.put(disk.lines().get(0), NodeLook.mount(disk));
+            disks.put(disk.lines().get(0), NodeProbe.mount(disk));
         }
         return disks;
     }

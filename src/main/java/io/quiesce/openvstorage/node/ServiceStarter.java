@@ -43,7 +43,7 @@ public final class ServiceStarter {
 
     /** Runs the repair. The start or restart is an act, so it is executed only once for its id. */
     public Reading<RepairOutcome> repair(Repair repair) {
-        Reading<ServiceStatus> before = look(repair);
+        Reading<ServiceStatus> before = probe(repair);
         if (before instanceof NotRead<ServiceStatus> failed) {
             return new NotRead<>("nothing was done: " + failed.why(), failed.result());
         }
@@ -69,7 +69,7 @@ public final class ServiceStarter {
         if (result instanceof NotStarted) {
             return new NotRead<>(Reading.endingText(result), result);
         }
-        Reading<ServiceStatus> after = look(repair);
+        Reading<ServiceStatus> after = probe(repair);
         if (after instanceof NotRead<ServiceStatus> failed) {
             return new NotRead<>("what came of it is not known: " + failed.why(), failed.result());
         }
@@ -85,7 +85,7 @@ public final class ServiceStarter {
         };
     }
 
-    private Reading<ServiceStatus> look(Repair repair) {
+    private Reading<ServiceStatus> probe(Repair repair) {
         String service = repair.service();
         String script = Sections.PRELUDE + "SYSTEMD_PAGER=cat; export SYSTEMD_PAGER\nsection status "
                 + Daemons.statusCommand(service) + "\n" + Sections.END;

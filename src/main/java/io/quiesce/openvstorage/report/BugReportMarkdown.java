@@ -4,8 +4,8 @@ import static io.quiesce.openvstorage.report.Markdown.code;
 import static io.quiesce.openvstorage.report.Markdown.plain;
 
 import io.quiesce.openvstorage.health.Problem;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.TimeFormat;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ final class BugReportMarkdown {
     private void addDecisions(List<BugReportDecision> decisions) {
         List<List<String>> rows = new ArrayList<>();
         for (BugReportDecision decision : decisions) {
-            rows.add(List.of(Moments.text(decision.at()), decision.person(), decision.choice(), decision.why()));
+            rows.add(List.of(TimeFormat.text(decision.at()), decision.person(), decision.choice(), decision.why()));
         }
         text.heading(2, "Decisions").table(List.of("when", "who", "decision", "why"), rows);
     }
@@ -101,7 +101,7 @@ final class BugReportMarkdown {
                 text.paragraph("… and " + (commands.size() - written) + " more.");
                 return;
             }
-            String time = TIME.format(command.at().atZone(Moments.zone()));
+            String time = TIME.format(command.at().atZone(TimeFormat.zone()));
             text.heading(3, code(command.node()) + " at " + time + ": " + plain(command.ended()));
             text.verbatim(Markdown.abridge(command.line(), LINE_CHARACTERS));
             if (!command.output().isBlank()) {

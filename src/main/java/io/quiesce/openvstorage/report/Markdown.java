@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 final class Markdown {
 
     /** Limits tables and lists, because an issue tracker limits the length of a text. */
-    private static final int MOST_ROWS = 40;
+    private static final int MAX_ROWS = 40;
 
-    private static final int LONGEST_CELL = 300;
+    private static final int MAX_CELL = 300;
 
     private final StringBuilder text = new StringBuilder();
 
@@ -35,11 +35,11 @@ final class Markdown {
         }
         StringBuilder table = new StringBuilder("| " + String.join(" | ", head) + " |\n");
         table.append("|").append(" --- |".repeat(head.size()));
-        for (List<String> row : rows.stream().limit(MOST_ROWS).toList()) {
+        for (List<String> row : rows.stream().limit(MAX_ROWS).toList()) {
             table.append(row.stream().map(Markdown::cell).collect(Collectors.joining(" | ", "\n| ", " |")));
         }
         paragraph(table.toString());
-        return countOmitted(rows.size() - MOST_ROWS);
+        return countOmitted(rows.size() - MAX_ROWS);
     }
 
     /** Adds a list without escaping its lines. The row limit of tables applies. */
@@ -47,8 +47,8 @@ final class Markdown {
         if (lines.isEmpty()) {
             return sayNone();
         }
-        paragraph(lines.stream().limit(MOST_ROWS).map(line -> "- " + line).collect(Collectors.joining("\n")));
-        return countOmitted(lines.size() - MOST_ROWS);
+        paragraph(lines.stream().limit(MAX_ROWS).map(line -> "- " + line).collect(Collectors.joining("\n")));
+        return countOmitted(lines.size() - MAX_ROWS);
     }
 
     /** Adds a command or its output as a code block. The fence is longer than any run of backticks inside. */
@@ -75,11 +75,11 @@ final class Markdown {
     }
 
     /** Keeps the beginning and the end of a long text, and says how many characters were left out. */
-    static String abridge(String content, int mostCharacters) {
-        if (content.length() <= mostCharacters) {
+    static String abridge(String content, int maxCharacters) {
+        if (content.length() <= maxCharacters) {
             return content;
         }
-        int half = mostCharacters / 2;
+        int half = maxCharacters / 2;
         return content.substring(0, half)
                 + "\n… " + (content.length() - 2 * half) + " characters left out …\n"
                 + content.substring(content.length() - half);
@@ -90,7 +90,7 @@ final class Markdown {
         if (line.isEmpty()) {
             return " ";
         }
-        return code(line.length() <= LONGEST_CELL ? line : line.substring(0, LONGEST_CELL - 1) + "…")
+        return code(line.length() <= MAX_CELL ? line : line.substring(0, MAX_CELL - 1) + "…")
                 .replace("|", "\\|");
     }
 

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 final class MaskedNames {
 
     private static final String CLUSTER = "cluster";
-    private static final int SHORTEST_ID = 8;
-    private static final int SHORTEST_NAME_OF_A_PERSON = 3;
+    private static final int MIN_ID = 8;
+    private static final int MIN_NAME_OF_A_PERSON = 3;
     private static final String BEGINNING = "(?<![\\p{L}\\p{N}])";
     private static final String END = "(?![\\p{L}\\p{N}])";
 
@@ -146,7 +146,7 @@ final class MaskedNames {
     /** Registers an id. A long id is also replaced inside other words, such as the id of a storagedriver. */
     private void addId(String id, String mask) {
         addAlways(id, mask);
-        if (id.length() >= SHORTEST_ID) {
+        if (id.length() >= MIN_ID) {
             ids.add(lower(id));
         }
     }
@@ -157,7 +157,7 @@ final class MaskedNames {
         addAlias(person.email(), person, true);
         addAlias(fullName, person, fullName.contains(" "));
         for (String part : fullName.split("\\s+")) {
-            if (part.length() >= SHORTEST_NAME_OF_A_PERSON
+            if (part.length() >= MIN_NAME_OF_A_PERSON
                     && Character.isUpperCase(part.codePointAt(0))
                     && !OrdinaryWords.has(part)) {
                 addAlias(part, person, false);

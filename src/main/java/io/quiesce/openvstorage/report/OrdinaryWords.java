@@ -10,7 +10,7 @@ import java.util.Set;
 final class OrdinaryWords {
 
     /** Shorter names also occur as parts of commands and paths. */
-    private static final int SHORTEST_NAME = 4;
+    private static final int MIN_NAME = 4;
 
     private static final Set<String> WORDS = Set.of(
             """
@@ -50,6 +50,6 @@ final class OrdinaryWords {
     /** Whether the name is distinctive enough to identify the cluster's owner. */
     static boolean isDistinctive(String name) {
         boolean numbered = name.chars().anyMatch(Character::isDigit);
-        return name.length() >= (numbered ? SHORTEST_NAME - 1 : SHORTEST_NAME) && !has(name);
+        return name.length() >= (numbered ? MIN_NAME - 1 : MIN_NAME) && !has(name);
     }
 }

@@ -10,7 +10,7 @@ import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.NodeProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,7 @@ public final class Versions {
     }
 
     /** Reads the versions. A value that the node cannot provide stays empty. */
-    public Reading<InstalledSoftware> look(Target target) {
+    public Reading<InstalledSoftware> read(Target target) {
         String script = Sections.PRELUDE + PACKAGES
                 + "section kernel uname -r\n"
                 + "section system cat /etc/os-release\n"
@@ -76,7 +76,8 @@ public final class Versions {
         Map<String, String> versions = pairs(packages, PACKAGE);
         String ending = "exit code %d: %s".formatted(packages.code(), packages.text());
         Optional<String> fault = versions.isEmpty() ? Optional.of(ending.strip()) : Optional.empty();
-        return new InstalledSoftware(system(sections.get(WHAT, "system")), NodeLook.firstLine(kernel), versions, fault);
+        return new InstalledSoftware(
+                system(sections.get(WHAT, "system")), NodeProbe.firstLine(kernel), versions, fault);
     }
 
     /** Falls back to NAME and VERSION, because older releases have no PRETTY_NAME. */

@@ -1,6 +1,6 @@
 package io.quiesce.openvstorage.restart;
 
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import java.time.Instant;
 
 /** The texts of {@link RestartFindings}. */
@@ -25,7 +25,7 @@ final class RestartPlanSentences {
     private RestartPlanSentences() {}
 
     static String brokenOff(Instant at) {
-        return "The shutdown of " + Moments.text(at) + " was broken off."
+        return "The shutdown of " + TimeFormat.text(at) + " was broken off."
                 + " The virtual machines that ran then are started, also those that people have stopped since.";
     }
 

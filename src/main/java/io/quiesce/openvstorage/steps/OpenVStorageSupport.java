@@ -7,7 +7,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
-import io.quiesce.openvstorage.steps.shutdown.OwedByShutdown;
+import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
@@ -46,13 +46,13 @@ public final class OpenVStorageSupport implements StackSupport {
 
     private final ObjectProvider<ShutdownRecords> records;
     private final ObjectProvider<LeftOnVolumes> leftOnVolumes;
-    private final ObjectProvider<OwedByShutdown> owed;
+    private final ObjectProvider<OutstandingOfShutdown> owed;
     private final ObjectProvider<PowerOffGate> gate;
 
     OpenVStorageSupport(
             ObjectProvider<ShutdownRecords> records,
             ObjectProvider<LeftOnVolumes> leftOnVolumes,
-            ObjectProvider<OwedByShutdown> owed,
+            ObjectProvider<OutstandingOfShutdown> owed,
             ObjectProvider<PowerOffGate> gate) {
         this.records = records;
         this.leftOnVolumes = leftOnVolumes;
@@ -71,8 +71,8 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public Set<String> stopped(String rootId) {
-        return new HashSet<>(records.getObject().of(rootId).stoppedNodes());
+    public Set<String> stopped(String runId) {
+        return new HashSet<>(records.getObject().of(runId).stoppedNodes());
     }
 
     @Override
@@ -86,8 +86,8 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<Debt> owed(String rootId) {
-        return owed.getObject().of(rootId);
+    public List<Debt> owed(String runId) {
+        return owed.getObject().of(runId);
     }
 
     @Override

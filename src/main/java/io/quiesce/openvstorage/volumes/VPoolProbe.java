@@ -16,7 +16,7 @@ import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.node.MountStatus;
-import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome.Hung;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome.LeftBehind;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome.NotMounted;
@@ -155,7 +155,7 @@ public final class VPoolProbe {
     private static VPoolProbeOutcome outcome(Exited exited, Files files) {
         Sections sections = Sections.read(WHAT, exited);
         Section mount = sections.get(WHAT, "mount");
-        MountStatus state = NodeLook.mount(mount);
+        MountStatus state = NodeProbe.mount(mount);
         if (state != MountStatus.MOUNTED) {
             return state == MountStatus.NOT_MOUNTED ? new NotMounted() : new Stale(message(mount));
         }
@@ -169,7 +169,7 @@ public final class VPoolProbe {
             Section step = failed.get();
             return step.killed() ? new Hung(step.name(), left) : new ProbeStepFailed(step.name(), message(step), left);
         }
-        if (NodeLook.mount(sections.get(WHAT, "still")) != MountStatus.MOUNTED) {
+        if (NodeProbe.mount(sections.get(WHAT, "still")) != MountStatus.MOUNTED) {
             return new ProbeStepFailed("mountpoint", "it was unmounted during the probe", left);
         }
         return left.isEmpty() ? new Works() : new LeftBehind(left, message(sections.get(WHAT, "remove")));
@@ -179,7 +179,7 @@ public final class VPoolProbe {
         Sections sections = Sections.read(WHAT, exited);
         Section mount = sections.get(WHAT, "mount");
         Section listing = sections.get(WHAT, "left");
-        if (NodeLook.mount(mount) != MountStatus.MOUNTED) {
+        if (NodeProbe.mount(mount) != MountStatus.MOUNTED) {
             return new NotRead<>(
                     "the vPool is not mounted, so what lies on it cannot be seen: " + message(mount), exited);
         }

@@ -41,10 +41,10 @@ public final class Volumes {
     public static final String PREFIX = "quiesce-";
 
     /** The script's time limit on a node with few volumes. The script extends it for each volume that it queries. */
-    private static final Duration SHORTEST = Duration.ofMinutes(5);
+    private static final Duration MIN_TIMEOUT = Duration.ofMinutes(5);
 
     /** The hard limit for any number of volumes. The script itself never hangs, so it normally ends much earlier. */
-    private static final Duration LONGEST = Duration.ofMinutes(30);
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(30);
 
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
@@ -122,12 +122,12 @@ public final class Volumes {
 
     private Reading<VolumeReport> look(
             Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
-        return run(target, Command.read("volumes-" + phase, line(phase, pools, request), LONGEST.plus(MARGIN)));
+        return run(target, Command.read("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN)));
     }
 
     private Reading<VolumeReport> act(
             Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
-        return run(target, Command.act("volumes-" + phase, line(phase, pools, request), LONGEST.plus(MARGIN)));
+        return run(target, Command.act("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN)));
     }
 
     private Reading<VolumeReport> run(Target target, Command command) {
@@ -147,10 +147,10 @@ public final class Volumes {
         arguments.put("pools", pools);
         arguments.put("domains", domains);
         // the margin lets the script print its partial results before the timeout kills it
-        arguments.put("seconds", SHORTEST.minus(MARGIN).toSeconds());
-        arguments.put("longest", LONGEST.minus(MARGIN).toSeconds());
+        arguments.put("seconds", MIN_TIMEOUT.minus(MARGIN).toSeconds());
+        arguments.put("longest", MAX_TIMEOUT.minus(MARGIN).toSeconds());
         arguments.put("patience", patience.toSeconds());
-        String seconds = Long.toString(LONGEST.toSeconds());
+        String seconds = Long.toString(MAX_TIMEOUT.toSeconds());
         return CommandLine.of("timeout", "-s", "KILL", seconds, "python2.7", "-", phase, Json.write(arguments));
     }
 
@@ -159,7 +159,7 @@ public final class Volumes {
             return new NotRead<>("python2.7 is not on the node, and the volumedriver's client needs it", exited);
         }
         if (exited.code() == 137) {
-            return new NotRead<>("the volumedriver did not answer within " + LONGEST.toSeconds() + " s", exited);
+            return new NotRead<>("the volumedriver did not answer within " + MAX_TIMEOUT.toSeconds() + " s", exited);
         }
         if (!exited.ok()) {
             return new NotRead<>("the volumedriver's client failed: " + Reading.endingText(exited), exited);

@@ -49,9 +49,9 @@ public final class PlanViews {
         Finding[] findings =
                 Json.read(SUBJECT, Json.readTree(SUBJECT, plan.body()).path("findings"), Finding[].class);
         List<PlanRow> steps = PlanRow.numbered(acts.getObject().actsOf(plan));
-        Optional<Lease> lease = leases.ofRunIfAny(plan.rootId());
+        Optional<Lease> lease = leases.ofRunIfAny(plan.runId());
         PlanView view = new PlanView(
-                lease.map(held -> held.runbook() + ", " + held.cluster()).orElse("run " + plan.rootId()),
+                lease.map(held -> held.runbook() + ", " + held.cluster()).orElse("run " + plan.runId()),
                 lease.map(Lease::reason).orElse(""),
                 lease.map(Lease::person).orElse(""),
                 "",

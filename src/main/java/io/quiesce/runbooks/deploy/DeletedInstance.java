@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
  */
 public record DeletedInstance(
         String instanceId,
-        String rootId,
+        String runId,
         String processKey,
         String businessKey,
         String startedBy,
@@ -20,12 +20,12 @@ public record DeletedInstance(
         Instant deletedAt) {
 
     public boolean isRun() {
-        return instanceId.equals(rootId);
+        return instanceId.equals(runId);
     }
 
     public String sentence() {
         String what = isRun()
-                ? "run %s (%s on %s, started by %s)".formatted(rootId, processKey, businessKey, orProgram(startedBy))
+                ? "run %s (%s on %s, started by %s)".formatted(runId, processKey, businessKey, orProgram(startedBy))
                 : "phase " + processKey;
         return "The history of the %s was deleted with its deployment or definition, by %s at %s."
                 .formatted(what, orProgram(deletedBy), deletedAt.truncatedTo(ChronoUnit.SECONDS));

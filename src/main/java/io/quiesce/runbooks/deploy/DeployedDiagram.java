@@ -51,15 +51,15 @@ public final class DeployedDiagram {
      *
      * @throws IllegalStateException if there is no such run
      */
-    public Drawn of(String rootId) {
+    public Drawn of(String runId) {
         String definitionId =
-                definitionOf(rootId).orElseThrow(() -> new IllegalStateException("there is no run " + rootId));
+                definitionOf(runId).orElseThrow(() -> new IllegalStateException("there is no run " + runId));
         return read.computeIfAbsent(definitionId, this::read);
     }
 
     /** Returns the id of a run's process definition; empty if the run is not active. */
-    Optional<String> definitionOf(String rootId) {
-        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(rootId);
+    Optional<String> definitionOf(String runId) {
+        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(runId);
         return Optional.ofNullable(query.singleResult()).map(ProcessInstance::getProcessDefinitionId);
     }
 

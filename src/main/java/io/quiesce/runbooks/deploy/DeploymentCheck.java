@@ -10,9 +10,9 @@ import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.DeploymentRules;
 import io.quiesce.runbooks.rules.checks.LimitRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,19 +57,19 @@ public final class DeploymentCheck implements Deployer {
         }
         dropEmptyTenant(deployment);
         Map<String, FileText> files = withinLimits(deployment);
-        List<Breach> breaches =
-                new ArrayList<>(rules.breaches(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
-        if (breaches.stream().map(Breach::rule).anyMatch(BEYOND_LIMITS::contains)) {
+        List<Violation> violations =
+                new ArrayList<>(rules.violations(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+        if (violations.stream().map(Violation::rule).anyMatch(BEYOND_LIMITS::contains)) {
             throw new DeploymentRefused(
-                    breaches.stream()
-                            .filter(breach -> BEYOND_LIMITS.contains(breach.rule()))
+                    violations.stream()
+                            .filter(violation -> BEYOND_LIMITS.contains(violation.rule()))
                             .toList(),
                     List.of());
         }
-        breaches.addAll(EngineFaults.in(deployment, files, breaches));
-        if (!breaches.isEmpty()) {
-            boolean incomplete = breaches.stream().map(Breach::rule).anyMatch(INCOMPLETE::contains);
-            throw new DeploymentRefused(breaches, incomplete ? neededBeside(files) : List.of());
+        violations.addAll(EngineFaults.in(deployment, files, violations));
+        if (!violations.isEmpty()) {
+            boolean incomplete = violations.stream().map(Violation::rule).anyMatch(INCOMPLETE::contains);
+            throw new DeploymentRefused(violations, incomplete ? neededBeside(files) : List.of());
         }
     }
 
@@ -92,7 +92,7 @@ public final class DeploymentCheck implements Deployer {
             resources.forEach((name, resource) -> files.put(name, FileText.of(resource.getBytes())));
             files.forEach((name, file) -> size.addContent(name, file.text()));
         } catch (LimitExceeded excess) {
-            throw new DeploymentRefused(List.of(LimitRules.breach(excess)), List.of());
+            throw new DeploymentRefused(List.of(LimitRules.violation(excess)), List.of());
         }
         return files;
     }

@@ -6,11 +6,11 @@ import java.util.List;
 sealed interface DeploymentOutcome {
 
     /** The runbook has just been deployed, or needed no deployment. */
-    record Settled(boolean deployed) implements DeploymentOutcome {}
+    record UpToDate(boolean deployed) implements DeploymentOutcome {}
 
     /** The deployed version stays in effect. The list has an entry for each fault. */
     record Undeployable(List<String> why) implements DeploymentOutcome {}
 
     /** Try again later: the database is unavailable, or another engine is deploying the runbook. */
-    record Later(RuntimeException why) implements DeploymentOutcome {}
+    record RetryLater(RuntimeException why) implements DeploymentOutcome {}
 }

@@ -21,9 +21,9 @@ final class DrawnExceptions implements DiagramFindings {
 
     /** Returns one finding for each exception to a rule, with the reason that the editor gave. */
     @Override
-    public List<Finding> of(String rootId) {
+    public List<Finding> of(String runId) {
         Map<String, FileText> files =
-                deployed.definitionOf(rootId).map(deployed::filesOf).orElse(Map.of());
+                deployed.definitionOf(runId).map(deployed::filesOf).orElse(Map.of());
         return ReviewedException.in(new Submission(files, Optional.empty())).stream()
                 .map(exception -> Finding.needsConsent(
                         exception.name(),

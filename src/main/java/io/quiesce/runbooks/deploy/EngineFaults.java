@@ -3,8 +3,8 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,7 +28,7 @@ final class EngineFaults {
     private EngineFaults() {}
 
     /** Returns the parser's errors, except at places where a rule has already found a breach. */
-    static List<Breach> in(DeploymentEntity deployment, Map<String, FileText> files, List<Breach> found) {
+    static List<Violation> in(DeploymentEntity deployment, Map<String, FileText> files, List<Violation> found) {
         @Nullable ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
         if (engine == null) {
             return List.of();
@@ -40,24 +40,24 @@ final class EngineFaults {
                 .orElseThrow();
         return files.entrySet().stream()
                 .filter(file -> FileKind.of(file.getKey(), file.getValue().text()) == FileKind.DIAGRAM)
-                .filter(file -> found.stream().noneMatch(breach -> isUnreadable(breach, file.getKey())))
+                .filter(file -> found.stream().noneMatch(violation -> isUnreadable(violation, file.getKey())))
                 .flatMap(file -> faults(
                         parser, deployment, file.getKey(), file.getValue().text()))
-                .filter(fault -> found.stream().noneMatch(breach -> covers(breach, fault)))
+                .filter(fault -> found.stream().noneMatch(violation -> covers(violation, fault)))
                 .toList();
     }
 
-    private static boolean isUnreadable(Breach breach, String file) {
-        return breach.rule() == Rule.UNREADABLE_FILE && breach.file().equals(file);
+    private static boolean isUnreadable(Violation violation, String file) {
+        return violation.rule() == Rule.UNREADABLE_FILE && violation.file().equals(file);
     }
 
     /** A fault that names no element counts as covered by any breach in its file. */
-    private static boolean covers(Breach breach, Breach fault) {
-        return breach.file().equals(fault.file())
-                && (fault.element().isEmpty() || breach.element().equals(fault.element()));
+    private static boolean covers(Violation violation, Violation fault) {
+        return violation.file().equals(fault.file())
+                && (fault.element().isEmpty() || violation.element().equals(fault.element()));
     }
 
-    private static Stream<Breach> faults(BpmnParser parser, DeploymentEntity deployment, String file, String text) {
+    private static Stream<Violation> faults(BpmnParser parser, DeploymentEntity deployment, String file, String text) {
         byte[] bytes = DiagramText.forParser(text).getBytes(StandardCharsets.UTF_8);
         try {
             parser.createParse()
@@ -76,8 +76,8 @@ final class EngineFaults {
         }
     }
 
-    private static Breach fault(String file, String element, String message) {
-        return new Breach(
+    private static Violation fault(String file, String element, String message) {
+        return new Violation(
                 file,
                 element,
                 Rule.REFUSED_BY_ENGINE,

@@ -92,14 +92,14 @@ final class RunbookDeployer implements SmartLifecycle {
     private boolean isOfUse(Runbook runbook) {
         return runbook.stack()
                 .map(word -> inventory.clusters().stream()
-                        .anyMatch(cluster -> cluster.stack().word().equals(word)))
+                        .anyMatch(cluster -> cluster.stack().id().equals(word)))
                 .orElse(true);
     }
 
     private void settle(Runbook runbook, DeploymentOutcome outcome, List<FolderRefusal> refused) {
         if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
             refused.add(FolderRefusal.ofRunbook(runbook.id(), shipped.folder(), refusal.why()));
-        } else if (outcome instanceof DeploymentOutcome.Later later) {
+        } else if (outcome instanceof DeploymentOutcome.RetryLater later) {
             throw later.why();
         }
     }

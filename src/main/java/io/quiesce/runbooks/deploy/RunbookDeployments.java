@@ -2,9 +2,9 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.runbooks.deploy.DeploymentNeed.Active;
-import io.quiesce.runbooks.deploy.DeploymentOutcome.Later;
-import io.quiesce.runbooks.deploy.DeploymentOutcome.Settled;
+import io.quiesce.runbooks.deploy.DeploymentOutcome.RetryLater;
 import io.quiesce.runbooks.deploy.DeploymentOutcome.Undeployable;
+import io.quiesce.runbooks.deploy.DeploymentOutcome.UpToDate;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
@@ -83,9 +83,9 @@ final class RunbookDeployments {
     /** @param deploying tells whether it has deployed anything */
     private DeploymentOutcome attempt(BooleanSupplier deploying) {
         try {
-            return new Settled(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
+            return new UpToDate(Boolean.TRUE.equals(transaction.execute(status -> deploying.getAsBoolean())));
         } catch (DeploymentRefused refused) {
-            return new Undeployable(DeploymentFault.behind(refused.breaches()).stream()
+            return new Undeployable(DeploymentFault.behind(refused.violations()).stream()
                     .map(DeploymentFault::sentence)
                     .toList());
         } catch (RuntimeException failed) {
@@ -94,7 +94,7 @@ final class RunbookDeployments {
                 return new Undeployable(List.of("The database cannot keep it: " + misfit.get()));
             }
             if (isTransient(failed)) {
-                return new Later(failed);
+                return new RetryLater(failed);
             }
             if (failed instanceof ProcessEngineException) {
                 return new Undeployable(List.of(String.valueOf(failed.getMessage())));

@@ -84,7 +84,7 @@ final class WatchedFolder {
     }
 
     @Scheduled(fixedDelayString = "${quiesce.runbooks-every:PT3S}")
-    synchronized void look() {
+    synchronized void poll() {
         if (lastPoll.isEmpty()) {
             return;
         }
@@ -124,11 +124,11 @@ final class WatchedFolder {
         for (FolderRunbook candidate : found.runbooks()) {
             String id = candidate.runbook().id();
             DeploymentOutcome outcome = deployUnlessSettled(candidate, files.folder());
-            if (outcome instanceof DeploymentOutcome.Settled) {
+            if (outcome instanceof DeploymentOutcome.UpToDate) {
                 nowSettled.put(id, Digests.of(candidate.files()));
             } else if (outcome instanceof DeploymentOutcome.Undeployable refusal) {
                 nowRefused.add(FolderRefusal.ofRunbook(id, files.folder(), refusal.why()));
-            } else if (outcome instanceof DeploymentOutcome.Later later) {
+            } else if (outcome instanceof DeploymentOutcome.RetryLater later) {
                 complete = false;
                 log.debug("the runbook {} is tried again at the next look", id, later.why());
             }
@@ -145,10 +145,10 @@ final class WatchedFolder {
     private DeploymentOutcome deployUnlessSettled(FolderRunbook candidate, Path place) {
         String id = candidate.runbook().id();
         if (Digests.of(candidate.files()).equals(settled.get(id))) {
-            return new DeploymentOutcome.Settled(false);
+            return new DeploymentOutcome.UpToDate(false);
         }
         DeploymentOutcome outcome = deployments.deploy(Door.WATCHED, candidate.runbook(), candidate.files());
-        if (outcome instanceof DeploymentOutcome.Settled done && done.deployed()) {
+        if (outcome instanceof DeploymentOutcome.UpToDate done && done.deployed()) {
             log.info("the runbook {} in {} is deployed", id, place);
         }
         return outcome;

@@ -58,7 +58,7 @@ public final class FormLists {
         StringBuilder expression = new StringBuilder("=");
         for (Cluster cluster : clusters) {
             String offered = cluster.nodes().stream()
-                    .filter(node -> !cluster.stack().apart().containsAll(node.roles()))
+                    .filter(node -> !cluster.stack().hiddenRoles().containsAll(node.roles()))
                     .map(Node::name)
                     .map(name -> "{\"label\": \"%1$s\", \"value\": \"%1$s\"}".formatted(name))
                     .collect(Collectors.joining(", "));

@@ -13,32 +13,32 @@ import org.camunda.spin.plugin.variable.SpinValues;
 import org.camunda.spin.plugin.variable.value.JsonValue;
 import org.jspecify.annotations.Nullable;
 
-/** Prepares variables for display in a form: replaces invisible characters with {@link Signs}. */
+/** Prepares variables for display in a form: replaces invisible characters with {@link VisibleText}. */
 public final class FormValues {
 
     private FormValues() {}
 
-    public static VariableMap withSigns(VariableMap variables) {
+    public static VariableMap withVisibleText(VariableMap variables) {
         for (String name : List.copyOf(variables.keySet())) {
             TypedValue value = variables.getValueTyped(name);
-            variables.putValueTyped(name, withSigns(value));
+            variables.putValueTyped(name, withVisibleText(value));
         }
         return variables;
     }
 
-    private static TypedValue withSigns(TypedValue value) {
+    private static TypedValue withVisibleText(TypedValue value) {
         if (value instanceof StringValue text && text.getValue() != null) {
-            return Variables.stringValue(Signs.in(text.getValue()));
+            return Variables.stringValue(VisibleText.in(text.getValue()));
         }
-        return value instanceof JsonValue json && json.getValueSerialized() != null ? withSigns(json) : value;
+        return value instanceof JsonValue json && json.getValueSerialized() != null ? withVisibleText(json) : value;
     }
 
-    private static TypedValue withSigns(JsonValue value) {
+    private static TypedValue withVisibleText(JsonValue value) {
         Optional<JsonNode> before = Json.parse(value.getValueSerialized());
         if (before.isEmpty()) {
             return value;
         }
-        JsonNode after = Signs.in(before.get().deepCopy());
+        JsonNode after = VisibleText.in(before.get().deepCopy());
         return after.equals(before.get())
                 ? value
                 : SpinValues.jsonValue(after.toString()).create();

@@ -73,31 +73,31 @@ public final class DecisionCheck {
     }
 
     public void answered(TaskEntity task, Choices choices) {
-        String rootId = TaskRun.of(task);
+        String runId = TaskRun.of(task);
         try {
-            checkAndRecord(rootId, task, choices, Respondent.current(task.getProcessEngineServices()));
+            checkAndRecord(runId, task, choices, Respondent.current(task.getProcessEngineServices()));
         } catch (DecisionRefused refused) {
-            throw refused.in(rootId);
+            throw refused.in(runId);
         }
     }
 
-    private void checkAndRecord(String rootId, TaskEntity task, Choices choices, Respondent person) {
+    private void checkAndRecord(String runId, TaskEntity task, Choices choices, Respondent person) {
         String choice = Objects.toString(task.getVariable("decision"), "");
         String comment = Objects.toString(task.getVariable("comment"), "").strip();
         choices.refusal(task.getName(), choice, comment).ifPresent(DecisionCheck::refuse);
         Question question = question(task);
         if (question == CONFIRM_FORCE) {
-            checkSecondPerson(rootId, task, choice, person);
+            checkSecondPerson(runId, task, choice, person);
         }
         Optional<Covered> force =
                 choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
         DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
-        askRules(rootId, task, choice, scope, person);
+        askRules(runId, task, choice, scope, person);
 
         String shown = shownValues(task).toString();
         if (question == CONFIRM_FORCE) {
             toConfirm.close(
-                    rootId,
+                    runId,
                     task.getId(),
                     choice.equals(SecondPerson.CONFIRM) ? Optional.of(person.name()) : Optional.empty());
         }
@@ -110,16 +110,16 @@ public final class DecisionCheck {
                 .getProcessInstance()
                 .setVariable(FORCE, SpinValues.jsonValue(text).create()));
         AnsweredTask answered = new AnsweredTask(
-                rootId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
+                runId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
         decisions.record(new Answer(answered, person.name(), choice, comment, shown, scope, request));
     }
 
-    private void checkSecondPerson(String rootId, TaskEntity task, String choice, Respondent person) {
+    private void checkSecondPerson(String runId, TaskEntity task, String choice, Respondent person) {
         SecondPerson second = new SecondPerson(
-                task.getName(), toConfirm.at(rootId, task.getId()).map(ForcefulDecision::person));
+                task.getName(), toConfirm.at(runId, task.getId()).map(ForcefulDecision::person));
         second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
         if (second.isWhoAsked(person.name())) {
-            transcript.note(rootId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
+            transcript.note(runId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
         }
     }
 
@@ -127,20 +127,20 @@ public final class DecisionCheck {
         throw new DecisionRefused(sentence);
     }
 
-    private void askRules(String rootId, TaskEntity task, String choice, DecisionScope scope, Respondent person) {
+    private void askRules(String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person) {
         Question question = question(task);
-        Optional<Lease> lease = leases.ofRunIfAny(rootId);
+        Optional<Lease> lease = leases.ofRunIfAny(runId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
         String runbook = lease.map(Lease::runbook).orElse("");
         for (DecisionRule rule : rules) {
             if (rule.isFor(question, runbook)) {
-                Optional<String> why = rule.needsSecondPerson(rootId, choice);
+                Optional<String> why = rule.needsSecondPerson(runId, choice);
                 Optional<String> refusal = second.refusal(choice, person.name(), person.groups());
                 if (why.isPresent() && refusal.isPresent()) {
                     throw new DecisionRefused(why.get() + " " + refusal.get());
                 }
-                rule.check(rootId, choice, scope);
-                rule.answered(rootId, choice, person.name());
+                rule.check(runId, choice, scope);
+                rule.answered(runId, choice, person.name());
             }
         }
     }
@@ -170,16 +170,16 @@ public final class DecisionCheck {
 
     /** Handles a task that closes unanswered. Writes a transcript note if the cause of the question has gone. */
     public void withdrawn(TaskEntity task) {
-        String rootId = TaskRun.of(task);
+        String runId = TaskRun.of(task);
         work.endBeside(task.getExecution(), RETRY_ONCE_MENDED);
         if (question(task) == CONFIRM_FORCE) {
-            toConfirm.close(rootId, task.getId(), Optional.empty());
+            toConfirm.close(runId, task.getId(), Optional.empty());
         }
         List<String> closedBy =
                 AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
         if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
-                    rootId,
+                    runId,
                     "The question '%s' closed by itself: the run goes on without an answer.".formatted(task.getName()));
         }
     }

@@ -20,12 +20,12 @@ public interface DecisionRule {
     }
 
     /** Returns why the choice is unavailable, as a short sentence shown with the question; empty if available. */
-    default Optional<String> whyNot(String rootId, String choice) {
+    default Optional<String> whyNot(String runId, String choice) {
         return Optional.empty();
     }
 
     /** Returns why the choice needs an approver who did not start the run, as a sentence; otherwise empty. */
-    default Optional<String> needsSecondPerson(String rootId, String choice) {
+    default Optional<String> needsSecondPerson(String runId, String choice) {
         return Optional.empty();
     }
 
@@ -34,12 +34,12 @@ public interface DecisionRule {
      *
      * @throws DecisionRefused if it does not count
      */
-    default void answered(String rootId, String choice, String person) {}
+    default void answered(String runId, String choice, String person) {}
 
     /**
      * Checks that a choice is allowed for the step and the objects that it would apply to.
      *
      * @throws DecisionRefused if it is not
      */
-    default void check(String rootId, String choice, DecisionScope scope) {}
+    default void check(String runId, String choice, DecisionScope scope) {}
 }

@@ -54,9 +54,9 @@ public final class KeptForce {
             scopes.uncutDrain(task).ifPresent(drain -> stored.put("drain", json(drain.toString())));
             return stored;
         }
-        String rootId = TaskRun.of(task);
+        String runId = TaskRun.of(task);
         Map<String, TypedValue> overrides = new TreeMap<>();
-        leases.ofRunIfAny(rootId)
+        leases.ofRunIfAny(runId)
                 .map(Lease::cluster)
                 .ifPresent(cluster -> overrides.put("cluster", Variables.stringValue(cluster)));
         text(task).ifPresent(text -> overrides.put(FORCE, json(text)));

@@ -90,12 +90,12 @@ public final class TaskQuestions {
 
     /** Adds the reason to a choice that a rule currently forbids. */
     private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task) {
-        String rootId = TaskRun.of(task);
+        String runId = TaskRun.of(task);
         Question question = DecisionCheck.question(task);
-        String runbook = leases.ofRunIfAny(rootId).map(Lease::runbook).orElse("");
+        String runbook = leases.ofRunIfAny(runId).map(Lease::runbook).orElse("");
         return rules.stream()
                 .filter(rule -> rule.isFor(question, runbook))
-                .flatMap(rule -> rule.whyNot(rootId, choice.value()).stream())
+                .flatMap(rule -> rule.whyNot(runId, choice.value()).stream())
                 .findFirst()
                 .map(choice::refusedBecause)
                 .orElse(choice);
@@ -123,7 +123,7 @@ public final class TaskQuestions {
 
     /** Returns the task's variables as Tasklist passes them to the form. */
     private Map<String, @Nullable Object> values(TaskEntity task, CommandContext context) {
-        VariableMap variables = FormValues.withSigns(
+        VariableMap variables = FormValues.withVisibleText(
                 KeptForce.overridden(task.getVariablesTyped(false), null, force.overridesAt(task.getId(), context)));
         Map<String, @Nullable Object> values = new TreeMap<>();
         variables.keySet().forEach(name -> values.put(name, FormValues.plain(variables.getValueTyped(name))));

@@ -3,7 +3,7 @@ package io.quiesce.runbooks.refusals;
 import org.camunda.bpm.engine.ProcessEngineException;
 
 /** A person's answer does not count. The task stays; the message says what was expected. */
-public final class DecisionRefused extends ProcessEngineException implements ForWhoeverAsked {
+public final class DecisionRefused extends ProcessEngineException implements Refusal {
 
     private static final long serialVersionUID = 1L;
 
@@ -19,8 +19,8 @@ public final class DecisionRefused extends ProcessEngineException implements For
     }
 
     /** Returns a copy that names the run. Rules throw the exception without one. */
-    public DecisionRefused in(String rootId) {
-        return new DecisionRefused(String.valueOf(getMessage()), rootId);
+    public DecisionRefused in(String runId) {
+        return new DecisionRefused(String.valueOf(getMessage()), runId);
     }
 
     @Override

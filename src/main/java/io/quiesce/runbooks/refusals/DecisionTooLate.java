@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.rest.exception.RestException;
  * Thrown when an answer arrives after the run has stopped waiting for it. The message says what happened first. Extends
  * {@link RestException} because the engine's REST API would otherwise respond with status 500.
  */
-public final class DecisionTooLate extends RestException implements ForWhoeverAsked {
+public final class DecisionTooLate extends RestException implements Refusal {
 
     private static final long serialVersionUID = 1L;
 

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.refusals;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.DeploymentFault;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,26 +18,26 @@ public final class DeploymentRefused extends ParseException {
 
     private static final long serialVersionUID = 1L;
 
-    private final transient List<Breach> breaches;
+    private final transient List<Violation> violations;
 
     /** @param neededBeside files that come with Quiesce and are missing in the deployment */
-    public DeploymentRefused(List<Breach> breaches, List<String> neededBeside) {
-        super(message(breaches, neededBeside), breaches.get(0).file(), List.of(), List.of());
-        this.breaches = List.copyOf(breaches);
+    public DeploymentRefused(List<Violation> violations, List<String> neededBeside) {
+        super(message(violations, neededBeside), violations.get(0).file(), List.of(), List.of());
+        this.violations = List.copyOf(violations);
         resorceReports = new ArrayList<>();
         Map<String, List<Problem>> byFile = new LinkedHashMap<>();
-        for (Breach breach : breaches) {
-            byFile.computeIfAbsent(breach.file(), file -> new ArrayList<>()).add(new AtElement(breach));
+        for (Violation violation : violations) {
+            byFile.computeIfAbsent(violation.file(), file -> new ArrayList<>()).add(new AtElement(violation));
         }
         byFile.forEach((file, problems) -> resorceReports.add(new ResourceReportImpl(file, problems, List.of())));
     }
 
-    public List<Breach> breaches() {
-        return breaches;
+    public List<Violation> violations() {
+        return violations;
     }
 
-    private static String message(List<Breach> breaches, List<String> neededBeside) {
-        List<DeploymentFault> faults = DeploymentFault.behind(breaches);
+    private static String message(List<Violation> violations, List<String> neededBeside) {
+        List<DeploymentFault> faults = DeploymentFault.behind(violations);
         StringBuilder message =
                 new StringBuilder("The deployment is refused, and what is deployed stays as it is. %s wrong:"
                         .formatted(faults.size() == 1 ? "One thing is" : faults.size() + " things are"));
@@ -51,11 +51,11 @@ public final class DeploymentRefused extends ParseException {
     }
 
     /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */
-    private record AtElement(Breach breach) implements Problem {
+    private record AtElement(Violation violation) implements Problem {
 
         @Override
         public String getMessage() {
-            return "[%s] %s %s".formatted(breach.rule().id(), breach.problem(), breach.remedy());
+            return "[%s] %s %s".formatted(violation.rule().id(), violation.problem(), violation.remedy());
         }
 
         @Override
@@ -70,12 +70,12 @@ public final class DeploymentRefused extends ParseException {
 
         @Override
         public String getMainElementId() {
-            return breach.element();
+            return violation.element();
         }
 
         @Override
         public List<String> getElementIds() {
-            return List.of(breach.element());
+            return List.of(violation.element());
         }
     }
 }

@@ -35,15 +35,15 @@ public final class RefusalInterceptor extends CommandInterceptor {
         try {
             return next.execute(command);
         } catch (RuntimeException problem) {
-            TurnedDownAttempt.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
-            ForWhoeverAsked refusal = ForWhoeverAsked.among(problem).orElse(null);
+            RefusedRequest.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
+            Refusal refusal = Refusal.among(problem).orElse(null);
             boolean reachesRequester = refusal == problem && problem instanceof RestException;
             throw refusal == null || reachesRequester ? problem : new RequestRefused(refusal, problem);
         }
     }
 
     /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
-    private void keep(TurnedDownAttempt attempt, String person, RuntimeException problem) {
+    private void keep(RefusedRequest attempt, String person, RuntimeException problem) {
         try {
             attempts.get().keep(run(attempt), person, attempt.why());
         } catch (RuntimeException unwritten) {
@@ -51,7 +51,7 @@ public final class RefusalInterceptor extends CommandInterceptor {
         }
     }
 
-    private Optional<String> run(TurnedDownAttempt attempt) {
+    private Optional<String> run(RefusedRequest attempt) {
         String id = attempt.id();
         return switch (attempt.target()) {
             case RUN -> id.isEmpty() ? Optional.empty() : Optional.of(id);

@@ -7,7 +7,7 @@ import org.camunda.bpm.engine.rest.exception.RestException;
  * Thrown when a person's request to the engine is refused. Extends {@link RestException} because the engine's REST API
  * would otherwise respond with status 500.
  */
-public final class RequestRefused extends RestException implements ForWhoeverAsked {
+public final class RequestRefused extends RestException implements Refusal {
 
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public final class RequestRefused extends RestException implements ForWhoeverAsk
     }
 
     /** Wraps a refusal that a step or a rule threw deep inside the engine. */
-    RequestRefused(ForWhoeverAsked refusal, Exception problem) {
+    RequestRefused(Refusal refusal, Exception problem) {
         super(Status.BAD_REQUEST, problem, String.valueOf(refusal.getMessage()));
         this.run = refusal.run();
     }

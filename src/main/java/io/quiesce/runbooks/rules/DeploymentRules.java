@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.rules;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 
 /** The rules that each deployment must pass before it takes effect. */
@@ -9,5 +9,5 @@ import java.util.List;
 public interface DeploymentRules {
 
     /** Returns the breaches, ordered by file; empty if the deployment may take effect. */
-    List<Breach> breaches(Submission submission);
+    List<Violation> violations(Submission submission);
 }

@@ -20,11 +20,11 @@ import io.quiesce.runbooks.rules.checks.StepRules;
 import io.quiesce.runbooks.rules.checks.Timers;
 import io.quiesce.runbooks.rules.checks.VariableRules;
 import io.quiesce.runbooks.rules.checks.WaitRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import io.quiesce.runbooks.rules.paths.Safety;
 import java.util.Comparator;
@@ -52,34 +52,35 @@ public final class RunbookRules implements DeploymentRules {
     }
 
     @Override
-    public List<Breach> breaches(Submission submission) {
+    public List<Violation> violations(Submission submission) {
         try {
             Contents contents = Contents.of(submission, steps, inventory, originals, WorkBudget.forDeployment());
-            return LimitRules.expansion(contents).map(List::of).orElseGet(() -> breaches(contents));
+            return LimitRules.expansion(contents).map(List::of).orElseGet(() -> violations(contents));
         } catch (WorkBudget.Exhausted exhausted) {
             return List.of(LimitRules.tooMuchWork());
         }
     }
 
-    private static List<Breach> breaches(Contents contents) {
+    private static List<Violation> violations(Contents contents) {
         List<ReviewedException> exceptions =
                 ReviewedException.in(contents.diagrams().values());
-        Predicate<Breach> counts = breach -> exceptions.stream().noneMatch(exception -> exception.allows(breach));
-        List<Breach> breaches = Stream.of(Rule.values())
+        Predicate<Violation> counts =
+                violation -> exceptions.stream().noneMatch(exception -> exception.allows(violation));
+        List<Violation> violations = Stream.of(Rule.values())
                 .flatMap(rule -> check(rule, contents))
                 .filter(counts)
                 .toList();
         return Stream.concat(
-                        withoutConsequences(breaches),
-                        Safety.of(contents, breaches).stream().filter(counts))
+                        withoutConsequences(violations),
+                        Safety.of(contents, violations).stream().filter(counts))
                 .distinct()
-                .sorted(Comparator.comparing(Breach::file))
+                .sorted(Comparator.comparing(Violation::file))
                 .toList();
     }
 
-    private static Stream<Breach> check(Rule rule, Contents contents) {
+    private static Stream<Violation> check(Rule rule, Contents contents) {
         return switch (rule) {
-            case UNREADABLE_FILE -> contents.read().breaches().stream();
+            case UNREADABLE_FILE -> contents.read().violations().stream();
             case TENANT_GIVEN -> Contents.tenant(contents);
             case NO_RUNBOOK -> CallRules.noRunbook(contents);
             case STARTABLE_PHASE -> ProcessRules.startablePhase(contents);
@@ -133,12 +134,13 @@ public final class RunbookRules implements DeploymentRules {
     }
 
     /** In a refused value, the shell's <code>${name}</code> looks like an expression of the engine. */
-    private static Stream<Breach> withoutConsequences(List<Breach> breaches) {
-        Set<List<String>> refused = breaches.stream()
-                .filter(breach -> breach.rule() == Rule.REFUSED_VALUE)
-                .map(Breach::place)
+    private static Stream<Violation> withoutConsequences(List<Violation> violations) {
+        Set<List<String>> refused = violations.stream()
+                .filter(violation -> violation.rule() == Rule.REFUSED_VALUE)
+                .map(Violation::place)
                 .collect(Collectors.toSet());
-        return breaches.stream()
-                .filter(breach -> !OF_EXPRESSIONS.contains(breach.rule()) || !refused.contains(breach.place()));
+        return violations.stream()
+                .filter(violation ->
+                        !OF_EXPRESSIONS.contains(violation.rule()) || !refused.contains(violation.place()));
     }
 }

@@ -19,7 +19,7 @@ final class AnswerRule {
     private static final Set<String> ALWAYS = Set.of("decision", "comment");
 
     /** The length of the engine's text columns, in characters. */
-    static final int LONGEST_TEXT = 4000;
+    static final int MAX_TEXT = 4000;
 
     private AnswerRule() {}
 
@@ -37,9 +37,9 @@ final class AnswerRule {
                 return Optional.of("The task '%s' does not ask for '%s'; it asks for %s."
                         .formatted(task, name, String.join(", ", asked)));
             }
-            if (value(answer, name) instanceof String text && text.length() > LONGEST_TEXT) {
+            if (value(answer, name) instanceof String text && text.length() > MAX_TEXT) {
                 return Optional.of("The text '%s' at the task '%s' has %d characters, expected %d at the most."
-                        .formatted(name, task, text.length(), LONGEST_TEXT));
+                        .formatted(name, task, text.length(), MAX_TEXT));
             }
         }
         return Optional.empty();

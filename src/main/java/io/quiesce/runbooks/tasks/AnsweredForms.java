@@ -33,7 +33,7 @@ public final class AnsweredForms extends FormServiceImpl {
         VariableMap variables = super.getTaskFormVariables(taskId, names, deserialize);
         Map<String, TypedValue> kept =
                 commandExecutor.execute(context -> force.get().overridesAt(taskId, context));
-        return FormValues.withSigns(KeptForce.overridden(variables, names, kept));
+        return FormValues.withVisibleText(KeptForce.overridden(variables, names, kept));
     }
 
     @Override

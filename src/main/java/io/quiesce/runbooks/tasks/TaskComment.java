@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class TaskComment {
 
     /** The most characters of a comment. Leaves room in a note for the names of the person and the task. */
-    static final int LONGEST = 3_400;
+    static final int MAX_LENGTH = 3_400;
 
     private TaskComment() {}
 
@@ -48,18 +48,18 @@ final class TaskComment {
      */
     static void copyTo(Transcript transcript, String taskId, String text, CommandContext context) {
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
-        String rootId = task == null ? "" : TaskRun.of(task);
-        if (task == null || rootId.isEmpty()) {
+        String runId = task == null ? "" : TaskRun.of(task);
+        if (task == null || runId.isEmpty()) {
             return;
         }
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LENGTH) {
             throw new RequestRefused(
                     Status.BAD_REQUEST,
-                    rootId,
-                    "The comment has %d characters, expected %d at the most.".formatted(text.length(), LONGEST));
+                    runId,
+                    "The comment has %d characters, expected %d at the most.".formatted(text.length(), MAX_LENGTH));
         }
         String name = Objects.requireNonNullElse(task.getName(), task.getTaskDefinitionKey());
         String person = Objects.requireNonNullElse(context.getAuthenticatedUserId(), "");
-        transcript.note(rootId, person, "%s on the task '%s': %s".formatted(person, name, text));
+        transcript.note(runId, person, "%s on the task '%s': %s".formatted(person, name, text));
     }
 }

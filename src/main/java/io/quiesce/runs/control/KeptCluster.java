@@ -38,32 +38,32 @@ public final class KeptCluster {
      *
      * @param goesOn whether the run is still active
      */
-    public Optional<KeptReason> reason(String rootId, boolean goesOn) {
-        if (leases.isEffectUnknown(rootId)) {
+    public Optional<KeptReason> reason(String runId, boolean goesOn) {
+        if (leases.isEffectUnknown(runId)) {
             return Optional.of(KeptReason.unknown);
         }
-        if (goesOn || leases.ofRunIfAny(rootId).isEmpty()) {
+        if (goesOn || leases.ofRunIfAny(runId).isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(work.isStuck(rootId) ? KeptReason.stuck : KeptReason.cleaning);
+        return Optional.of(work.isStuck(runId) ? KeptReason.stuck : KeptReason.cleaning);
     }
 
     /**
      * @param reason what was seen on the cluster, in the person's words
      * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
      */
-    public void giveBack(String rootId, Visitor visitor, @Nullable String reason) {
+    public void giveBack(String runId, Visitor visitor, @Nullable String reason) {
         visitor.require(Privilege.GIVE_BACK);
         String why = RunAbort.requireReason(reason, RunSentences.GIVING_BACK_NEEDS_REASON);
         boolean given = Boolean.TRUE.equals(transaction.execute(status -> {
-            if (work.giveUpBeside(rootId)) {
-                leases.keepAsEffectUnknown(rootId);
+            if (work.giveUpBeside(runId)) {
+                leases.keepAsEffectUnknown(runId);
             }
-            return leases.free(rootId, visitor.person(), why);
+            return leases.free(runId, visitor.person(), why);
         }));
         if (!given) {
             throw RunRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);
         }
-        log.info("the cluster of run {} was given back by {}", rootId, visitor.person());
+        log.info("the cluster of run {} was given back by {}", runId, visitor.person());
     }
 }

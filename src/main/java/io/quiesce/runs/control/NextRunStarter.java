@@ -4,7 +4,7 @@ import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.deploy.FurtherFields;
-import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runs.history.NextRunbook;
@@ -63,7 +63,7 @@ public final class NextRunStarter {
         try {
             return runtime.startProcessInstanceByKey(runbook, variables).getId();
         } catch (RuntimeException e) {
-            throw ForWhoeverAsked.among(e)
+            throw Refusal.among(e)
                     .map(refusal -> (RuntimeException) RunRefused.notNow(String.valueOf(refusal.getMessage())))
                     .orElse(e);
         }
@@ -76,8 +76,6 @@ public final class NextRunStarter {
     }
 
     private static String shortened(String reason) {
-        return reason.length() <= RunAbort.LONGEST_REASON
-                ? reason
-                : reason.substring(0, RunAbort.LONGEST_REASON - 1) + "…";
+        return reason.length() <= RunAbort.MAX_REASON ? reason : reason.substring(0, RunAbort.MAX_REASON - 1) + "…";
     }
 }

@@ -107,7 +107,7 @@ final class OldRuns {
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
-    void look() {
+    void poll() {
         Duration keepFor = settings.keepFor();
         if (keepFor == null) {
             return;

@@ -2,7 +2,7 @@ package io.quiesce.runs.control;
 
 import io.quiesce.database.TransientErrors;
 import io.quiesce.runbooks.UndrawnAbort;
-import io.quiesce.runs.history.Whereabouts;
+import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
@@ -44,7 +44,7 @@ public final class RunAbort {
     /** The message that the abort handler of each runbook waits for. */
     static final String MESSAGE = "Abort";
 
-    public static final int LONGEST_REASON = 2000;
+    public static final int MAX_REASON = 2000;
 
     /** Recorded as the task of an abort decision, which has no user task. */
     private static final String WHERE = "the page of the run";
@@ -57,7 +57,7 @@ public final class RunAbort {
     private final RuntimeService runtime;
     private final HistoryService history;
     private final IdentityService identity;
-    private final Whereabouts whereabouts;
+    private final ActivityQueries activityQueries;
     private final Transcript transcript;
     private final UndrawnAbort undrawn;
     private final TransactionTemplate transaction;
@@ -66,14 +66,14 @@ public final class RunAbort {
             RuntimeService runtime,
             HistoryService history,
             IdentityService identity,
-            Whereabouts whereabouts,
+            ActivityQueries activityQueries,
             Transcript transcript,
             UndrawnAbort undrawn,
             PlatformTransactionManager transactions) {
         this.runtime = runtime;
         this.history = history;
         this.identity = identity;
-        this.whereabouts = whereabouts;
+        this.activityQueries = activityQueries;
         this.transcript = transcript;
         this.undrawn = undrawn;
         this.transaction = new TransactionTemplate(transactions);
@@ -84,15 +84,15 @@ public final class RunAbort {
      * @throws RunRefused if the person may not, the reason is missing or too long, there is no such run, or the run
      *     cannot be aborted any more
      */
-    public void abort(String rootId, Visitor visitor, @Nullable String reason) {
+    public void abort(String runId, Visitor visitor, @Nullable String reason) {
         visitor.require(Privilege.ABORT);
         String why = requireReason(reason, RunSentences.ABORT_NEEDS_REASON);
         Visitor.bypassingRights(identity, () -> {
-            requireActive(rootId);
-            abortDespiteRaces(rootId, visitor.person(), why);
-            return rootId;
+            requireActive(runId);
+            abortDespiteRaces(runId, visitor.person(), why);
+            return runId;
         });
-        log.info("run {} was aborted by {}", rootId, visitor.person());
+        log.info("run {} was aborted by {}", runId, visitor.person());
     }
 
     /** Returns the stripped reason. Refuses one that is missing or too long. */
@@ -101,38 +101,38 @@ public final class RunAbort {
             throw RunRefused.wrong(ifMissing);
         }
         String reason = given.strip();
-        if (reason.length() > LONGEST_REASON) {
+        if (reason.length() > MAX_REASON) {
             throw RunRefused.wrong(
-                    "The reason has %d characters, at most %d are kept.".formatted(reason.length(), LONGEST_REASON));
+                    "The reason has %d characters, at most %d are kept.".formatted(reason.length(), MAX_REASON));
         }
         return reason;
     }
 
-    private void requireActive(String rootId) {
+    private void requireActive(String runId) {
         HistoricProcessInstance root = history.createHistoricProcessInstanceQuery()
-                .processInstanceId(rootId)
+                .processInstanceId(runId)
                 .rootProcessInstances()
                 .singleResult();
         if (root == null) {
-            throw RunRefused.unknown("run", rootId);
+            throw RunRefused.unknown("run", runId);
         }
         if (root.getEndTime() != null) {
             throw RunRefused.notNow(RunSentences.ENDED_ALREADY);
         }
     }
 
-    private void abortDespiteRaces(String rootId, String person, String reason) {
+    private void abortDespiteRaces(String runId, String person, String reason) {
         for (int attempt = 1; ; attempt++) {
             // check first: the engine logs an error for a message that no execution waits for
-            obstacle(rootId).ifPresent(why -> {
+            obstacle(runId).ifPresent(why -> {
                 throw RunRefused.notNow(why);
             });
             try {
                 // one transaction: the note is stored only if the engine accepts the abort
-                transaction.executeWithoutResult(status -> abortAndRecord(rootId, person, reason));
+                transaction.executeWithoutResult(status -> abortAndRecord(runId, person, reason));
                 return;
             } catch (MismatchingMessageCorrelationException nobodyWaits) {
-                throw RunRefused.notNow(obstacle(rootId).orElse(RunSentences.MOVES_ON));
+                throw RunRefused.notNow(obstacle(runId).orElse(RunSentences.MOVES_ON));
             } catch (NullValueException | BadUserRequestException ended) {
                 throw RunRefused.notNow(RunSentences.MOVES_ON);
             } catch (ProcessEngineException moved) {
@@ -146,39 +146,39 @@ public final class RunAbort {
         }
     }
 
-    private void abortAndRecord(String rootId, String person, String reason) {
-        if (whereabouts.waitsFor(MESSAGE, rootId)) {
-            sendAbort(rootId);
+    private void abortAndRecord(String runId, String person, String reason) {
+        if (activityQueries.waitsFor(MESSAGE, runId)) {
+            sendAbort(runId);
         } else {
-            undrawn.abort(rootId, new RecordedAbort(person, reason));
+            undrawn.abort(runId, new RecordedAbort(person, reason));
         }
-        transcript.recordDecision(rootId, "", WHERE, person, "abort", reason, "{}");
-        transcript.note(rootId, person, "The run was aborted by %s: %s".formatted(person, reason));
+        transcript.recordDecision(runId, "", WHERE, person, "abort", reason, "{}");
+        transcript.note(runId, person, "The run was aborted by %s: %s".formatted(person, reason));
     }
 
     /**
      * A run may wait at several handlers: on parallel branches, or nested in a diagram that is older than the rule against
      * that. The outermost gets the message first, and usually ends the others.
      */
-    private void sendAbort(String rootId) {
-        if (waitingExecutions(rootId).size() < 2) {
-            runtime.createMessageCorrelation(MESSAGE).processInstanceId(rootId).correlate();
+    private void sendAbort(String runId) {
+        if (waitingExecutions(runId).size() < 2) {
+            runtime.createMessageCorrelation(MESSAGE).processInstanceId(runId).correlate();
             return;
         }
-        Deque<ActivityInstance> scopes = new ArrayDeque<>(List.of(runtime.getActivityInstance(rootId)));
+        Deque<ActivityInstance> scopes = new ArrayDeque<>(List.of(runtime.getActivityInstance(runId)));
         while (!scopes.isEmpty()) {
             ActivityInstance scope = scopes.remove();
-            waitingExecutions(rootId).stream()
+            waitingExecutions(runId).stream()
                     .filter(List.of(scope.getExecutionIds())::contains)
                     .forEach(execution -> runtime.messageEventReceived(MESSAGE, execution));
             scopes.addAll(List.of(scope.getChildActivityInstances()));
         }
     }
 
-    private List<String> waitingExecutions(String rootId) {
+    private List<String> waitingExecutions(String runId) {
         return runtime
                 .createEventSubscriptionQuery()
-                .processInstanceId(rootId)
+                .processInstanceId(runId)
                 .eventType("message")
                 .eventName(MESSAGE)
                 .list()
@@ -188,19 +188,19 @@ public final class RunAbort {
     }
 
     /** Returns why an active run cannot be aborted at present; empty if it can. */
-    public Optional<String> obstacle(String rootId) {
-        if (whereabouts.waitsFor(MESSAGE, rootId)) {
+    public Optional<String> obstacle(String runId) {
+        if (activityQueries.waitsFor(MESSAGE, runId)) {
             return Optional.empty();
         }
-        if (whereabouts.isAborting(rootId)) {
+        if (activityQueries.isAborting(runId)) {
             return Optional.of(RunSentences.ABORTED_ALREADY);
         }
-        Optional<PointOfNoReturn> passed = transcript.pointOfNoReturn(rootId);
-        boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(rootId, MESSAGE));
+        Optional<PointOfNoReturn> passed = transcript.pointOfNoReturn(runId);
+        boolean drawn = Visitor.bypassingRights(identity, () -> undrawn.isDrawn(runId, MESSAGE));
         if (passed.isEmpty() && !drawn) {
             return Optional.empty();
         }
-        boolean asks = !whereabouts.tasks(rootId).isEmpty();
+        boolean asks = !activityQueries.tasks(runId).isEmpty();
         return Optional.of(RunSentences.noWayBack(passed, asks));
     }
 }

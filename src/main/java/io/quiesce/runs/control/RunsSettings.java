@@ -13,12 +13,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 @ConfigurationProperties("quiesce.runs")
 record RunsSettings(@Nullable Duration keepFor) {
 
-    private static final Duration LEAST = Duration.ofDays(7);
+    private static final Duration MIN_RETENTION = Duration.ofDays(7);
 
     RunsSettings {
-        if (keepFor != null && keepFor.compareTo(LEAST) < 0) {
+        if (keepFor != null && keepFor.compareTo(MIN_RETENTION) < 0) {
             throw new IllegalArgumentException(
-                    "quiesce.runs.keep-for is %s, expected %s days or more".formatted(keepFor, LEAST.toDays()));
+                    "quiesce.runs.keep-for is %s, expected %s days or more".formatted(keepFor, MIN_RETENTION.toDays()));
         }
     }
 }

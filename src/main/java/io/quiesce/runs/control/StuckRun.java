@@ -1,8 +1,8 @@
 package io.quiesce.runs.control;
 
 import io.quiesce.execution.Work;
+import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.history.Whereabouts;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
@@ -27,7 +27,7 @@ public final class StuckRun {
     private final ManagementService management;
     private final IdentityService identity;
     private final RunList runs;
-    private final Whereabouts whereabouts;
+    private final ActivityQueries activityQueries;
     private final Work work;
     private final Transcript transcript;
 
@@ -35,35 +35,35 @@ public final class StuckRun {
             ManagementService management,
             IdentityService identity,
             RunList runs,
-            Whereabouts whereabouts,
+            ActivityQueries activityQueries,
             Work work,
             Transcript transcript) {
         this.management = management;
         this.identity = identity;
         this.runs = runs;
-        this.whereabouts = whereabouts;
+        this.activityQueries = activityQueries;
         this.work = work;
         this.transcript = transcript;
     }
 
     /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
-    public void retry(String rootId, Visitor visitor) {
+    public void retry(String runId, Visitor visitor) {
         visitor.require(Privilege.RETRY);
         Visitor.bypassingRights(identity, () -> {
-            List<String> jobs = whereabouts.failedJobs(rootId);
-            if (jobs.isEmpty() && !work.isStuck(rootId)) {
-                throw runs.instances(rootId, 1).isEmpty()
-                        ? RunRefused.unknown("run", rootId)
+            List<String> jobs = activityQueries.failedJobs(runId);
+            if (jobs.isEmpty() && !work.isStuck(runId)) {
+                throw runs.instances(runId, 1).isEmpty()
+                        ? RunRefused.unknown("run", runId)
                         : RunRefused.notNow(RunSentences.NOTHING_STUCK);
             }
-            transcript.note(rootId, "%s had what was stuck tried again.".formatted(visitor.person()));
+            transcript.note(runId, "%s had what was stuck tried again.".formatted(visitor.person()));
             if (!jobs.isEmpty()) {
                 // only one attempt, so that the person sees the result at once
                 management.setJobRetries(jobs, 1);
             }
-            work.retryAll(rootId);
-            return rootId;
+            work.retryAll(runId);
+            return runId;
         });
-        log.info("what was stuck in run {} is tried again for {}", rootId, visitor.person());
+        log.info("what was stuck in run {} is tried again for {}", runId, visitor.person());
     }
 }

@@ -66,19 +66,19 @@ public final class Evidence {
     }
 
     /** The drains of a run, in the order in which each was last sampled. */
-    public List<String> drains(String rootId) {
+    public List<String> drains(String runId) {
         return jdbc.sql("select drain from sample where root_id = ? group by drain order by max(no)")
-                .param(rootId)
+                .param(runId)
                 .query(String.class)
                 .list();
     }
 
     /** Returns a drain with its latest {@code atMost} samples. */
-    public DrainChart drain(String rootId, String name, int atMost) {
-        List<ChartSample> newestFirst = samples(rootId, name, atMost);
+    public DrainChart drain(String runId, String name, int atMost) {
+        List<ChartSample> newestFirst = samples(runId, name, atMost);
         String rest = jdbc.sql(
                         "select rest from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
-                .params(rootId, name)
+                .params(runId, name)
                 .query(String.class)
                 .single();
         List<long[]> points = new ArrayList<>();
@@ -91,14 +91,14 @@ public final class Evidence {
 
     private record ChartSample(Instant at, long left, long total, String unit) {}
 
-    private List<ChartSample> samples(String rootId, String drain, int atMost) {
+    private List<ChartSample> samples(String runId, String drain, int atMost) {
         return jdbc.sql(
                         """
                         select taken_at, remaining, total, unit from sample
                         where root_id = ? and drain = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
-                .params(rootId, drain)
+                .params(runId, drain)
                 .query((row, index) -> new ChartSample(
                         row.getTimestamp(1).toInstant(), row.getLong(2), row.getLong(3), row.getString(4)))
                 .list();
@@ -108,9 +108,9 @@ public final class Evidence {
         return Json.parse(stored).orElseGet(() -> TextNode.valueOf(stored));
     }
 
-    public long count(String rootId, CommandQuery query) {
+    public long count(String runId, CommandQuery query) {
         return jdbc.sql("select count(*) from command where root_id = :root" + query.condition())
-                .param("root", rootId)
+                .param("root", runId)
                 .params(query.parameters())
                 .query(Long.class)
                 .single();
@@ -123,11 +123,11 @@ public final class Evidence {
      * @param names maps a step's id to its label
      */
     public List<ListedCommand> commands(
-            String rootId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
+            String runId, CommandQuery query, int atMost, long before, UnaryOperator<String> names) {
         List<ListedCommand> sent = jdbc.sql(
                         "%s where root_id = :root and no < :before%s order by no desc fetch first %s rows only"
                                 .formatted(COMMANDS, query.condition(), atMost))
-                .param("root", rootId)
+                .param("root", runId)
                 .param("before", before)
                 .params(query.parameters())
                 .query((row, index) -> command(row, names))
@@ -136,10 +136,10 @@ public final class Evidence {
     }
 
     /** Returns the commands after number {@code after}, the oldest first, with their whole stored output. */
-    public List<ListedCommand> commandsInFull(String rootId, long after, int atMost, UnaryOperator<String> names) {
+    public List<ListedCommand> commandsInFull(String runId, long after, int atMost, UnaryOperator<String> names) {
         List<ListedCommand> sent = jdbc.sql(
                         COMMANDS + " where root_id = ? and no > ? order by no fetch first " + atMost + " rows only")
-                .params(rootId, after)
+                .params(runId, after)
                 .query((row, index) -> command(row, names))
                 .list();
         return withOutputs(sent, ALL_CHARACTERS);
@@ -157,7 +157,7 @@ public final class Evidence {
     }
 
     /** Counts command outcomes per node and step. The tallies are ordered by their first command. */
-    public List<CommandTally> grid(String rootId, UnaryOperator<String> names) {
+    public List<CommandTally> grid(String runId, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
                         select node, step, sum(case when %s then 1 else 0 end), sum(case when %s then 1 else 0 end),
@@ -167,7 +167,7 @@ public final class Evidence {
                         group by node, step
                         order by min(no)"""
                                 .formatted(FINE, ANSWERED, UNKNOWN, UNDERWAY))
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> new CommandTally(
                         row.getString(1),
                         row.getString(2),
@@ -231,14 +231,14 @@ public final class Evidence {
     }
 
     /** Returns the whole stored text of one output stream; empty if the run has no such output. */
-    public Optional<String> output(String rootId, long number, String stream) {
+    public Optional<String> output(String runId, long number, String stream) {
         return jdbc.sql(
                         """
                         select o.text, earlier.text as repeated from command_output o
                         join command c on c.no = o.command_no
                         left join command_output earlier on earlier.command_no = o.repeats and earlier.stream = o.stream
                         where c.root_id = ? and c.no = ? and o.stream = ?""")
-                .params(rootId, number, stream)
+                .params(runId, number, stream)
                 .query((row, index) -> row.getString("repeated") == null
                         ? row.getString("text")
                         : Repetition.whole(row.getString("text"), row.getString("repeated")))
@@ -246,30 +246,30 @@ public final class Evidence {
     }
 
     /** Returns a command's standard input; empty if it had none. */
-    public Optional<String> input(String rootId, long number) {
+    public Optional<String> input(String runId, long number) {
         return jdbc.sql("select input from command where root_id = ? and no = ? and input <> ''")
-                .params(rootId, number)
+                .params(runId, number)
                 .query(String.class)
                 .optional();
     }
 
     /** Returns the distinct standard inputs of a run's commands. */
-    public List<ExportedInput> inputs(String rootId) {
+    public List<ExportedInput> inputs(String runId) {
         return jdbc.sql("select distinct input from command where root_id = ? and input <> ''")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)))
                 .list();
     }
 
     /** Returns the latest decisions, the newest first. */
-    public List<ListedDecision> decisions(String rootId, int atMost, UnaryOperator<String> names) {
+    public List<ListedDecision> decisions(String runId, int atMost, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
                         select no, decided_at, task, person, choice, comment_text from decision
                         where root_id = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> new ListedDecision(
                         row.getLong("no"),
                         row.getTimestamp("decided_at").toInstant(),
@@ -282,14 +282,14 @@ public final class Evidence {
     }
 
     /** Returns the work that people decided to skip, force or accept as it is, the earliest first. */
-    public List<LeftOut> leftOut(String rootId) {
-        return decisions.of(rootId).stream()
-                .flatMap(decision -> Treatment.of(decision).flatMap(way -> leftOut(rootId, decision, way)).stream())
+    public List<LeftOut> leftOut(String runId) {
+        return decisions.of(runId).stream()
+                .flatMap(decision -> Treatment.of(decision).flatMap(way -> leftOut(runId, decision, way)).stream())
                 .toList();
     }
 
     /** Places a decision at the task where it took effect; empty if the engine's history lacks that task. */
-    private Optional<LeftOut> leftOut(String rootId, Decision decision, Treatment way) {
+    private Optional<LeftOut> leftOut(String runId, Decision decision, Treatment way) {
         String taskId = decision.confirmation().map(Confirmation::taskId).orElse(decision.taskId());
         String person = decision.confirmedBy().orElse(decision.person());
         return jdbc
@@ -301,7 +301,7 @@ public final class Evidence {
                         join ACT_HI_TASKINST t on t.ID_ = d.task_id
                         join ACT_HI_PROCINST p on p.ID_ = t.PROC_INST_ID_
                         where d.root_id = ? and d.task_id = ?""")
-                .params(rootId, taskId)
+                .params(runId, taskId)
                 .query((row, index) -> new AnsweredTask(
                         row.getString(1),
                         row.getString(2),
@@ -315,7 +315,7 @@ public final class Evidence {
                         task.instance(),
                         task.task(),
                         way,
-                        confirmedAmount(rootId, decision, way, task).orElse(""),
+                        confirmedAmount(runId, decision, way, task).orElse(""),
                         person));
     }
 
@@ -326,7 +326,7 @@ public final class Evidence {
     private record AnsweredTask(String instance, String task, Instant since, Instant at, boolean typed) {}
 
     /** Returns how much a force covered, or how much the last sample before the confirmation had left. */
-    private Optional<String> confirmedAmount(String rootId, Decision decision, Treatment way, AnsweredTask answer) {
+    private Optional<String> confirmedAmount(String runId, Decision decision, Treatment way, AnsweredTask answer) {
         if (decision.confirmation().isEmpty()) {
             return Optional.empty();
         }
@@ -337,28 +337,28 @@ public final class Evidence {
                         select remaining, unit from sample
                         where root_id = ? and taken_at between ? and ?
                         order by no desc fetch first 1 rows only""")
-                .params(rootId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
+                .params(runId, answer.since().atOffset(UTC), answer.at().atOffset(UTC))
                 .query((row, index) ->
                         DrainChart.amount(isBySet ? decision.objects().size() : row.getLong(1), row.getString(2)))
                 .optional();
     }
 
-    public long decisionCount(String rootId) {
-        return count("select count(*) from decision where root_id = ?", rootId);
+    public long decisionCount(String runId) {
+        return count("select count(*) from decision where root_id = ?", runId);
     }
 
-    public long noteCount(String rootId) {
-        return count("select count(*) from note where root_id = ?", rootId);
+    public long noteCount(String runId) {
+        return count("select count(*) from note where root_id = ?", runId);
     }
 
-    private long count(String sql, String rootId) {
-        return jdbc.sql(sql).param(rootId).query(Long.class).single();
+    private long count(String sql, String runId) {
+        return jdbc.sql(sql).param(runId).query(Long.class).single();
     }
 
     /** Returns the sequence flows in the order in which the run took them. */
-    public List<TakenFlow> path(String rootId) {
+    public List<TakenFlow> path(String runId) {
         return jdbc.sql("select instance_id, flow, taken_at from path where root_id = ? order by no")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> new TakenFlow(
                         row.getString("instance_id"),
                         row.getString("flow"),
@@ -367,9 +367,9 @@ public final class Evidence {
     }
 
     /** Returns the data that a task showed when a person answered it; empty if the run has no such decision. */
-    public Optional<JsonNode> formValues(String rootId, long number) {
+    public Optional<JsonNode> formValues(String runId, long number) {
         return jdbc.sql("select shown from decision where root_id = ? and no = ?")
-                .params(rootId, number)
+                .params(runId, number)
                 .query(String.class)
                 .optional()
                 .map(Evidence::jsonOrText)
@@ -377,21 +377,21 @@ public final class Evidence {
     }
 
     /** Returns the latest notes, the newest first. */
-    public List<ListedNote> notes(String rootId, int atMost) {
+    public List<ListedNote> notes(String runId, int atMost) {
         return jdbc.sql(
                         """
                         select noted_at, text from note
                         where root_id = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
-                .param(rootId)
+                .param(runId)
                 .query((row, index) ->
                         new ListedNote(row.getTimestamp("noted_at").toInstant(), row.getString("text")))
                 .list();
     }
 
-    public List<ListedReport> reports(String rootId) {
-        return reports.of(rootId).stream()
+    public List<ListedReport> reports(String runId) {
+        return reports.of(runId).stream()
                 .map(report -> new ListedReport(report.number(), report.at(), report.title()))
                 .toList();
     }

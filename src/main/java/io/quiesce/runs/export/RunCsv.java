@@ -1,6 +1,6 @@
 package io.quiesce.runs.export;
 
-import io.quiesce.runbooks.forms.Signs;
+import io.quiesce.runbooks.forms.VisibleText;
 import io.quiesce.runs.history.RunFacts;
 import java.io.IOException;
 import java.time.Instant;
@@ -81,7 +81,7 @@ public final class RunCsv {
     }
 
     private static String cell(String text) {
-        return withoutFormula(Signs.in(text));
+        return withoutFormula(VisibleText.in(text));
     }
 
     static String withoutFormula(String cell) {

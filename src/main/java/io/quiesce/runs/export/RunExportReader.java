@@ -68,49 +68,49 @@ public final class RunExportReader {
     }
 
     /** Returns empty if there is no such run. */
-    public Optional<RunExport> read(String rootId) {
+    public Optional<RunExport> read(String runId) {
         Instant made = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
-        return reader.readInFull(rootId).map(run -> export(rootId, run, made));
+        return reader.readInFull(runId).map(run -> export(runId, run, made));
     }
 
-    private RunExport export(String rootId, LiveRun run, Instant made) {
+    private RunExport export(String runId, LiveRun run, Instant made) {
         Map<String, String> names = new HashMap<>();
         run.grid().forEach(tally -> names.put(tally.step(), tally.stepName()));
         List<String> definitions = run.instances().stream()
                 .map(instance -> instance.runbook().id())
                 .distinct()
                 .toList();
-        Map<Long, JsonNode> shown = formValues(rootId, run.decisions());
+        Map<Long, JsonNode> shown = formValues(runId, run.decisions());
         Map<String, String> diagrams = diagrams(definitions);
         return new RunExport(
                 made,
                 Visitor.of(identity).person(),
                 run,
-                plans.of(rootId).map(RunExportReader::plan).orElse(null),
+                plans.of(runId).map(RunExportReader::plan).orElse(null),
                 run.drains().stream()
-                        .map(name -> evidence.drain(rootId, name, ALL))
+                        .map(name -> evidence.drain(runId, name, ALL))
                         .toList(),
                 shown,
-                reports.of(rootId),
-                evidence.path(rootId),
+                reports.of(runId),
+                evidence.path(runId),
                 diagrams,
-                Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(rootId).stream())
+                Stream.concat(missingDiagrams(definitions, diagrams), runs.deletedPhases(runId).stream())
                         .toList(),
-                () -> allCommands(rootId, step -> names.getOrDefault(step, step)),
-                () -> evidence.inputs(rootId).iterator());
+                () -> allCommands(runId, step -> names.getOrDefault(step, step)),
+                () -> evidence.inputs(runId).iterator());
     }
 
-    private Map<Long, JsonNode> formValues(String rootId, List<ListedDecision> decisions) {
+    private Map<Long, JsonNode> formValues(String runId, List<ListedDecision> decisions) {
         Map<Long, JsonNode> byNumber = new LinkedHashMap<>();
         for (ListedDecision decision : decisions) {
-            evidence.formValues(rootId, decision.no()).ifPresent(values -> byNumber.put(decision.no(), values));
+            evidence.formValues(runId, decision.no()).ifPresent(values -> byNumber.put(decision.no(), values));
         }
         return byNumber;
     }
 
     private static ExportedPlan plan(StoredPlan plan) {
         return new ExportedPlan(
-                plan.hash(), plan.approvedBy(), Json.readTree("the plan of the run " + plan.rootId(), plan.body()));
+                plan.hash(), plan.approvedBy(), Json.readTree("the plan of the run " + plan.runId(), plan.body()));
     }
 
     private Map<String, String> diagrams(List<String> definitions) {
@@ -143,11 +143,11 @@ public final class RunExportReader {
     }
 
     /** Reads each batch only when the iteration reaches it. */
-    private Iterator<ListedCommand> allCommands(String rootId, UnaryOperator<String> names) {
-        List<ListedCommand> first = evidence.commandsInFull(rootId, -1, AT_ONCE, names);
+    private Iterator<ListedCommand> allCommands(String runId, UnaryOperator<String> names) {
+        List<ListedCommand> first = evidence.commandsInFull(runId, -1, AT_ONCE, names);
         UnaryOperator<List<ListedCommand>> following = batch -> batch.size() < AT_ONCE
                 ? List.of()
-                : evidence.commandsInFull(rootId, batch.get(AT_ONCE - 1).no(), AT_ONCE, names);
+                : evidence.commandsInFull(runId, batch.get(AT_ONCE - 1).no(), AT_ONCE, names);
         return Stream.iterate(first, batch -> !batch.isEmpty(), following)
                 .flatMap(List::stream)
                 .iterator();

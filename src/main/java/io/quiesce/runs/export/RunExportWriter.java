@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.io.CharacterEscapes;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Locale;
@@ -41,7 +41,7 @@ public final class RunExportWriter {
         values.setVariable("record", record);
         values.setVariable("parts", SelfContained.runPage());
         values.setVariable("place", place);
-        values.setVariable("zone", Moments.zone().getId());
+        values.setVariable("zone", TimeFormat.zone().getId());
         String page = templates.process("run-file", values);
         int before = page.indexOf(place);
         out.write(page, 0, before);

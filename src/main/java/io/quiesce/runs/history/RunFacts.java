@@ -30,7 +30,7 @@ public record RunFacts(
         List<Debt> owed,
         RunState state) {
 
-    public boolean goesOn() {
+    public boolean isActive() {
         return state == RunState.running;
     }
 

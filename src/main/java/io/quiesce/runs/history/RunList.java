@@ -35,7 +35,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunList {
 
-    public static final int MOST_INSTANCES = 200;
+    public static final int MAX_INSTANCES = 200;
 
     private final HistoryService history;
     private final IdentityService identity;
@@ -71,8 +71,8 @@ public final class RunList {
         return factsOf(ids.stream().map(roots::get).filter(Objects::nonNull).toList());
     }
 
-    public Optional<RunFacts> find(String rootId) {
-        return facts(List.of(rootId)).stream().findFirst();
+    public Optional<RunFacts> find(String runId) {
+        return facts(List.of(runId)).stream().findFirst();
     }
 
     public Map<String, RunFacts> factsById(Stream<String> ids) {
@@ -80,17 +80,17 @@ public final class RunList {
     }
 
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
-    public List<HistoricProcessInstance> instances(String rootId, int atMost) {
+    public List<HistoricProcessInstance> instances(String runId, int atMost) {
         var query = history.createHistoricProcessInstanceQuery()
-                .rootProcessInstanceId(rootId)
+                .rootProcessInstanceId(runId)
                 .orderByProcessInstanceStartTime()
                 .asc();
-        if (rootOf(rootId).isEmpty()) {
+        if (rootOf(runId).isEmpty()) {
             // the phases of a run may outlive its own history, and must not pass for the run
             return List.of();
         }
         return Visitor.bypassingRights(identity, () -> query.listPage(0, atMost)).stream()
-                .sorted(Comparator.comparing(instance -> !instance.getId().equals(rootId)))
+                .sorted(Comparator.comparing(instance -> !instance.getId().equals(runId)))
                 .toList();
     }
 
@@ -121,9 +121,9 @@ public final class RunList {
     }
 
     /** Why the server that a run was to stop stayed on; empty if it did not. */
-    public Optional<String> keptOnlineReason(String rootId) {
+    public Optional<String> keptOnlineReason(String runId) {
         String sql = "select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'";
-        return jdbc.sql(sql).param(rootId).query(String.class).list().stream()
+        return jdbc.sql(sql).param(runId).query(String.class).list().stream()
                 .filter(Objects::nonNull)
                 .findFirst()
                 .filter(reason -> !reason.isEmpty());

@@ -10,14 +10,14 @@ public enum Tone {
     /** Neutral: not known to be good or bad. */
     over("Ended");
 
-    private final String word;
+    private final String label;
 
     Tone(String word) {
-        this.word = word;
+        this.label = word;
     }
 
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 
     /** Whether the run reached its goal, with or without remarks. */

@@ -54,8 +54,8 @@ public final class ClusterNodes {
     }
 
     /** Maps each node to its remaining work. The map is empty until the plan is approved. */
-    Map<String, String> workAhead(String rootId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
-        return plans.of(rootId)
+    Map<String, String> workAhead(String runId, List<NodeSeen> nodes, Optional<DrainChart> awaited) {
+        return plans.of(runId)
                 .filter(plan -> plan.approvedBy() != null)
                 .map(plan -> NodesAhead.of(acts.actsOf(plan), nodes, awaited))
                 .orElse(Map.of());

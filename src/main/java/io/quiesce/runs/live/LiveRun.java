@@ -78,6 +78,6 @@ public record LiveRun(
 
     /** Whether the run is active or its clean-up is unfinished. */
     boolean mayChange() {
-        return run.goesOn() || kept == KeptReason.cleaning || kept == KeptReason.stuck;
+        return run.isActive() || kept == KeptReason.cleaning || kept == KeptReason.stuck;
     }
 }

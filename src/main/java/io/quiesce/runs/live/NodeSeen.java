@@ -18,11 +18,11 @@ public record NodeSeen(String name, NodePresence presence, @Nullable Instant at)
     }
 
     /** Returns the name of the node's status icon. */
-    public String sign() {
+    public String icon() {
         return at == null ? "unseen" : presence.name().toLowerCase(Locale.ROOT);
     }
 
-    public String word() {
+    public String label() {
         return switch (presence) {
             case UP -> "on";
             case DOWN -> "off";

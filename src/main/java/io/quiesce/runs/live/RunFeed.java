@@ -43,7 +43,7 @@ public final class RunFeed implements SmartLifecycle {
     private static final int LOOKS_BETWEEN_SIGNS_OF_LIFE = 15;
 
     /** The lifetime of a stream. The browser then reconnects by itself and is authenticated again. */
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MAX_DURATION = Duration.ofMinutes(5);
 
     private static final Logger log = LoggerFactory.getLogger(RunFeed.class);
 
@@ -67,10 +67,10 @@ public final class RunFeed implements SmartLifecycle {
     }
 
     /** Opens an event stream for a run; empty if there is no such run. */
-    public Optional<SseEmitter> follow(String rootId) {
-        return reader.read(rootId, COMMANDS, null).map(live -> {
-            SseEmitter emitter = new SseEmitter(LONGEST.toMillis());
-            Onlooker onlooker = new Onlooker(rootId, emitter);
+    public Optional<SseEmitter> follow(String runId) {
+        return reader.read(runId, COMMANDS, null).map(live -> {
+            SseEmitter emitter = new SseEmitter(MAX_DURATION.toMillis());
+            Onlooker onlooker = new Onlooker(runId, emitter);
             onlooker.tell(event("run", Json.write(live)));
             if (open && live.mayChange()) {
                 join(onlooker);
@@ -82,7 +82,7 @@ public final class RunFeed implements SmartLifecycle {
     }
 
     private void join(Onlooker onlooker) {
-        watched.compute(onlooker.rootId, (id, known) -> {
+        watched.compute(onlooker.runId, (id, known) -> {
             Watched run = known == null ? new Watched() : known;
             run.onlookers.add(onlooker);
             // force a resend: the run may have changed since this onlooker's first event
@@ -100,22 +100,22 @@ public final class RunFeed implements SmartLifecycle {
 
     private void leave(Onlooker onlooker) {
         onlooker.gone.set(true);
-        watched.computeIfPresent(onlooker.rootId, (id, run) -> {
+        watched.computeIfPresent(onlooker.runId, (id, run) -> {
             run.onlookers.remove(onlooker);
             return run.onlookers.isEmpty() ? null : run;
         });
     }
 
-    private void lookAtAll() {
+    private void pollAll() {
         boolean silentForLong = looks.incrementAndGet() % LOOKS_BETWEEN_SIGNS_OF_LIFE == 0;
-        watched.forEach((rootId, run) -> {
+        watched.forEach((runId, run) -> {
             try {
-                lookAt(rootId, run);
+                poll(runId, run);
             } catch (Throwable failure) {
                 // catch errors too: anything thrown from here would end the polling of all runs
                 run.lastSent = null;
                 if (DatabaseTrouble.of(failure).isEmpty()) {
-                    log.warn("the run {} cannot be read for its onlookers", rootId, failure);
+                    log.warn("the run {} cannot be read for its onlookers", runId, failure);
                 }
                 String sentence = "the database cannot be read just now";
                 run.onlookers.forEach(onlooker -> onlooker.tell(event("trouble", sentence)));
@@ -127,8 +127,8 @@ public final class RunFeed implements SmartLifecycle {
         });
     }
 
-    private void lookAt(String rootId, Watched run) {
-        LiveRun live = reader.read(rootId, COMMANDS, null).orElse(null);
+    private void poll(String runId, Watched run) {
+        LiveRun live = reader.read(runId, COMMANDS, null).orElse(null);
         String text = live == null ? null : Json.write(live);
         if (text != null && !text.equals(run.lastSent)) {
             run.lastSent = text;
@@ -146,7 +146,7 @@ public final class RunFeed implements SmartLifecycle {
     @Override
     public void start() {
         open = true;
-        poller.scheduleWithFixedDelay(this::lookAtAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        poller.scheduleWithFixedDelay(this::pollAll, EVERY.toMillis(), EVERY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Stops the feed before the web server, which waits for all open requests. */
@@ -170,15 +170,15 @@ public final class RunFeed implements SmartLifecycle {
     /** One client of the feed. While an event is being sent, each new event replaces the pending one. */
     private final class Onlooker {
 
-        private final String rootId;
+        private final String runId;
         private final SseEmitter emitter;
         private final AtomicReference<@Nullable SseEventBuilder> next = new AtomicReference<>();
         private final AtomicBoolean sending = new AtomicBoolean();
         private final AtomicBoolean ending = new AtomicBoolean();
         private final AtomicBoolean gone = new AtomicBoolean();
 
-        Onlooker(String rootId, SseEmitter emitter) {
-            this.rootId = rootId;
+        Onlooker(String runId, SseEmitter emitter) {
+            this.runId = runId;
             this.emitter = emitter;
         }
 

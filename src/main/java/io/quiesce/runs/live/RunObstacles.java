@@ -24,16 +24,16 @@ final class RunObstacles {
 
     @Nullable
     String toAbort(RunFacts run) {
-        return run.goesOn() ? aborts.obstacle(run.id()).orElse(null) : null;
+        return run.isActive() ? aborts.obstacle(run.id()).orElse(null) : null;
     }
 
     @Nullable
     String toProgress(RunFacts run) {
-        return run.goesOn() ? work.trouble().orElse(null) : null;
+        return run.isActive() ? work.trouble().orElse(null) : null;
     }
 
     @Nullable
     KeptReason toFreeCluster(RunFacts run) {
-        return kept.reason(run.id(), run.goesOn()).orElse(null);
+        return kept.reason(run.id(), run.isActive()).orElse(null);
     }
 }

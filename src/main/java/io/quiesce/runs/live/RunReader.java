@@ -4,10 +4,10 @@ import io.quiesce.runs.evidence.CommandQuery;
 import io.quiesce.runs.evidence.DrainChart;
 import io.quiesce.runs.evidence.Evidence;
 import io.quiesce.runs.evidence.FoundCommands;
+import io.quiesce.runs.history.ActivityQueries;
+import io.quiesce.runs.history.ActivityQueries.Visited;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.history.Whereabouts;
-import io.quiesce.runs.history.Whereabouts.Visited;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,17 +22,17 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Component
 public final class RunReader {
 
-    static final int MOST_COMMANDS = 200;
+    static final int MAX_COMMANDS = 200;
 
     /** Higher than any command number. */
     public static final long NEWEST = Long.MAX_VALUE;
 
-    private static final int MOST_SAMPLES = 1000;
-    private static final int MOST_ENTRIES = 200;
+    private static final int MAX_SAMPLES = 1000;
+    private static final int MAX_ENTRIES = 200;
     private static final int ALL = Integer.MAX_VALUE;
 
     private final RunList runs;
-    private final Whereabouts whereabouts;
+    private final ActivityQueries activityQueries;
     private final Evidence evidence;
     private final RunSummaries summaries;
     private final ClusterNodes nodes;
@@ -41,14 +41,14 @@ public final class RunReader {
 
     RunReader(
             RunList runs,
-            Whereabouts whereabouts,
+            ActivityQueries activityQueries,
             Evidence evidence,
             RunSummaries summaries,
             ClusterNodes nodes,
             RunObstacles obstacles,
             PlatformTransactionManager transactions) {
         this.runs = runs;
-        this.whereabouts = whereabouts;
+        this.activityQueries = activityQueries;
         this.evidence = evidence;
         this.summaries = summaries;
         this.nodes = nodes;
@@ -58,20 +58,20 @@ public final class RunReader {
     }
 
     /**
-     * @param commands how many commands to show; clamped to the range from 0 to {@value #MOST_COMMANDS}
+     * @param commands how many commands to show; clamped to the range from 0 to {@value #MAX_COMMANDS}
      * @param drain the drain to show; null for the latest
      * @return empty if there is no such run
      */
-    public Optional<LiveRun> read(String rootId, int commands, @Nullable String drain) {
+    public Optional<LiveRun> read(String runId, int commands, @Nullable String drain) {
         return inOneTransaction(
-                rootId,
-                RunList.MOST_INSTANCES,
-                instances -> live(rootId, instances, bounded(commands), MOST_ENTRIES, drain));
+                runId,
+                RunList.MAX_INSTANCES,
+                instances -> live(runId, instances, bounded(commands), MAX_ENTRIES, drain));
     }
 
     /** Reads a run with all its entries but without its commands; empty if there is no such run. */
-    public Optional<LiveRun> readInFull(String rootId) {
-        return inOneTransaction(rootId, ALL, instances -> live(rootId, instances, 0, ALL, null));
+    public Optional<LiveRun> readInFull(String runId) {
+        return inOneTransaction(runId, ALL, instances -> live(runId, instances, 0, ALL, null));
     }
 
     /**
@@ -81,79 +81,79 @@ public final class RunReader {
      * @param before show commands before this number only
      * @return empty if there is no such run
      */
-    public Optional<FoundCommands> commands(String rootId, CommandQuery query, int atMost, long before) {
+    public Optional<FoundCommands> commands(String runId, CommandQuery query, int atMost, long before) {
         return inOneTransaction(
-                rootId,
+                runId,
                 1,
                 instances -> new FoundCommands(
-                        evidence.commands(rootId, query, bounded(atMost), before, whereabouts.visited(rootId)::name),
-                        evidence.count(rootId, query)));
+                        evidence.commands(runId, query, bounded(atMost), before, activityQueries.visited(runId)::name),
+                        evidence.count(runId, query)));
     }
 
     private <T> Optional<T> inOneTransaction(
-            String rootId, int atMost, Function<List<HistoricProcessInstance>, T> read) {
+            String runId, int atMost, Function<List<HistoricProcessInstance>, T> read) {
         return Optional.ofNullable(oneConnection.execute(status -> {
-            List<HistoricProcessInstance> instances = runs.instances(rootId, atMost);
+            List<HistoricProcessInstance> instances = runs.instances(runId, atMost);
             return instances.isEmpty() ? null : read.apply(instances);
         }));
     }
 
     private static int bounded(int commands) {
-        return Math.max(0, Math.min(commands, MOST_COMMANDS));
+        return Math.max(0, Math.min(commands, MAX_COMMANDS));
     }
 
-    private RunProgress progress(String rootId, List<HistoricProcessInstance> instances) {
+    private RunProgress progress(String runId, List<HistoricProcessInstance> instances) {
         RunFacts run = runs.facts(instances.get(0));
-        Visited visited = whereabouts.visited(rootId);
-        List<String> drains = evidence.drains(rootId);
+        Visited visited = activityQueries.visited(runId);
+        List<String> drains = evidence.drains(runId);
         return new RunProgress(
                 run,
                 visited::name,
-                whereabouts.instances(rootId, instances, visited, run.goesOn()),
-                run.goesOn() ? whereabouts.tasks(rootId) : List.of(),
-                whereabouts.spans(rootId),
+                activityQueries.instances(runId, instances, visited, run.isActive()),
+                run.isActive() ? activityQueries.tasks(runId) : List.of(),
+                activityQueries.spans(runId),
                 drains,
-                drain(rootId, drains, null));
+                drain(runId, drains, null));
     }
 
     private LiveRun live(
-            String rootId,
+            String runId,
             List<HistoricProcessInstance> instances,
             int commands,
             int entries,
             @Nullable String wantedDrain) {
-        RunProgress progress = progress(rootId, instances);
+        RunProgress progress = progress(runId, instances);
         RunFacts run = progress.run();
         List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
         return new LiveRun(
                 run,
                 summaries.of(progress),
                 sightings,
-                run.goesOn() ? nodes.workAhead(rootId, sightings, progress.awaitedDrain()) : Map.of(),
+                run.isActive() ? nodes.workAhead(runId, sightings, progress.awaitedDrain()) : Map.of(),
                 progress.instances(),
                 progress.tasks(),
                 obstacles.toAbort(run),
                 obstacles.toProgress(run),
                 obstacles.toFreeCluster(run),
-                wantedDrain == null ? progress.latestDrain() : drain(rootId, progress.drains(), wantedDrain),
+                wantedDrain == null ? progress.latestDrain() : drain(runId, progress.drains(), wantedDrain),
                 progress.drains(),
-                evidence.commands(rootId, CommandQuery.ALL, commands, NEWEST, progress.labels()),
-                evidence.count(rootId, CommandQuery.ALL),
-                evidence.grid(rootId, progress.labels()),
+                evidence.commands(runId, CommandQuery.ALL, commands, NEWEST, progress.labels()),
+                evidence.count(runId, CommandQuery.ALL),
+                evidence.grid(runId, progress.labels()),
                 progress.spans(),
-                evidence.leftOut(rootId),
-                evidence.decisions(rootId, entries, progress.labels()),
-                evidence.decisionCount(rootId),
-                evidence.reports(rootId),
-                evidence.notes(rootId, entries),
-                evidence.noteCount(rootId));
+                evidence.leftOut(runId),
+                evidence.decisions(runId, entries, progress.labels()),
+                evidence.decisionCount(runId),
+                evidence.reports(runId),
+                evidence.notes(runId, entries),
+                evidence.noteCount(runId));
     }
 
-    private @Nullable DrainChart drain(String rootId, List<String> drains, @Nullable String wanted) {
+    private @Nullable DrainChart drain(String runId, List<String> drains, @Nullable String wanted) {
         if (drains.isEmpty()) {
             return null;
         }
         String name = wanted != null && drains.contains(wanted) ? wanted : drains.get(drains.size() - 1);
-        return evidence.drain(rootId, name, MOST_SAMPLES);
+        return evidence.drain(runId, name, MAX_SAMPLES);
     }
 }

@@ -6,7 +6,7 @@ import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.search.LastRuns;
-import io.quiesce.runs.search.SameAgain;
+import io.quiesce.runs.search.RepeatedRun;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -18,13 +18,13 @@ final class RunSummaries {
 
     private final RunList runs;
     private final LastRuns lastRuns;
-    private final SameAgain again;
+    private final RepeatedRun again;
     private final StartableRunbooks startable;
     private final Work work;
     private final Clock clock;
 
     RunSummaries(
-            RunList runs, LastRuns lastRuns, SameAgain again, StartableRunbooks startable, Work work, Clock clock) {
+            RunList runs, LastRuns lastRuns, RepeatedRun again, StartableRunbooks startable, Work work, Clock clock) {
         this.runs = runs;
         this.lastRuns = lastRuns;
         this.again = again;
@@ -43,7 +43,7 @@ final class RunSummaries {
                 progress.spans(),
                 startable.ends(),
                 now());
-        if (run.goesOn()) {
+        if (run.isActive()) {
             return work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary;
         }
         return withOffer(

@@ -29,13 +29,13 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
     private static final String ANSWER = "Answer below. The run stands still until somebody does.";
     private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
     private RunSummary(Tone tone, String sentence, String todo) {
-        this(tone, tone.word(), sentence, todo, null);
+        this(tone, tone.label(), sentence, todo, null);
     }
 
     /**
@@ -52,7 +52,7 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
             List<TimelineSpan> spans,
             RunbookEnds ends,
             Instant now) {
-        if (!run.goesOn()) {
+        if (!run.isActive()) {
             return ofEnded(run, ends);
         }
         if (broken) {
@@ -97,14 +97,14 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
                     default ->
                         next == null ? "Nothing." : "When your work is done, choose \"%s\".".formatted(next.name());
                 };
-        return new RunSummary(tone, tone.word(), sentence, todo, next);
+        return new RunSummary(tone, tone.label(), sentence, todo, next);
     }
 
     private static String debtAdvice(List<Debt> owed) {
         String things = owed.stream()
                 .flatMap(debt -> debt.things().stream())
                 .distinct()
-                .limit(MOST_NAMED)
+                .limit(MAX_NAMED)
                 .collect(Collectors.joining("; "));
         return things.isEmpty() ? "Read the notes below for what is left to do." : "Look after %s.".formatted(things);
     }

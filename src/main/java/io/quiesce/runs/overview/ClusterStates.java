@@ -48,11 +48,11 @@ final class ClusterStates {
         Map<String, List<NodeSeen>> sightings = nodes.all();
         Map<String, Lease> held = leases.all().stream().collect(Collectors.toMap(Lease::cluster, lease -> lease));
         Map<String, RunFacts> lastByCluster = lastRuns.all(ends);
-        Map<String, RunFacts> holders = runs.factsById(held.values().stream().map(Lease::rootId));
+        Map<String, RunFacts> holders = runs.factsById(held.values().stream().map(Lease::runId));
         List<ClusterNow> clusters = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             Lease lease = held.get(cluster.name());
-            ClusterUse use = lease == null ? null : use(lease, holders.get(lease.rootId()), asking);
+            ClusterUse use = lease == null ? null : use(lease, holders.get(lease.runId()), asking);
             RunFacts last = lastByCluster.get(cluster.name());
             Optional<RunbookEnd> end = last == null ? Optional.empty() : ends.of(last);
             List<NodeSeen> seen = sightings.getOrDefault(cluster.name(), List.of());
@@ -62,7 +62,7 @@ final class ClusterStates {
     }
 
     private ClusterUse use(Lease lease, @Nullable RunFacts holder, Set<String> asking) {
-        Optional<KeptReason> reason = kept.reason(lease.rootId(), holder != null && holder.goesOn());
-        return new ClusterUse(lease, holder, asking.contains(lease.rootId()), reason.orElse(null));
+        Optional<KeptReason> reason = kept.reason(lease.runId(), holder != null && holder.isActive());
+        return new ClusterUse(lease, holder, asking.contains(lease.runId()), reason.orElse(null));
     }
 }

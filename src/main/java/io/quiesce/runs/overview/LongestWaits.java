@@ -1,12 +1,12 @@
 package io.quiesce.runs.overview;
 
 import io.quiesce.notifications.message.NoticeQuestion;
+import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.PlainWordings;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunIncident;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.history.Whereabouts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,13 +31,13 @@ public final class LongestWaits {
 
     private final JdbcClient jdbc;
     private final RunList runs;
-    private final Whereabouts whereabouts;
+    private final ActivityQueries activityQueries;
     private final PlainWordings wordings;
 
-    LongestWaits(JdbcClient jdbc, RunList runs, Whereabouts whereabouts, PlainWordings wordings) {
+    LongestWaits(JdbcClient jdbc, RunList runs, ActivityQueries activityQueries, PlainWordings wordings) {
         this.jdbc = jdbc;
         this.runs = runs;
-        this.whereabouts = whereabouts;
+        this.activityQueries = activityQueries;
         this.wordings = wordings;
     }
 
@@ -47,9 +47,9 @@ public final class LongestWaits {
     /** @param step the name of the stuck step */
     record RunWithIncident(RunFacts run, String step, RunIncident incident) {}
 
-    private record IncidentOfRun(String rootId, String definition, RunIncident incident) {}
+    private record IncidentOfRun(String runId, String definition, RunIncident incident) {}
 
-    private record TaskOfRun(String rootId, String taskId) {}
+    private record TaskOfRun(String runId, String taskId) {}
 
     /** Questions that wait for a person's answer. */
     ListHead<AskingRun> questions(int atMost) {
@@ -60,12 +60,12 @@ public final class LongestWaits {
                                 .formatted(OPEN_TASKS, atMost))
                 .query((row, index) -> new TaskOfRun(row.getString(1), row.getString(2)))
                 .list();
-        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(TaskOfRun::rootId));
-        Map<String, OpenTask> tasks = whereabouts.tasksById(facts.keySet());
+        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(TaskOfRun::runId));
+        Map<String, OpenTask> tasks = activityQueries.tasksById(facts.keySet());
         long more = countBeyond(OPEN_TASKS, oldest.size());
         List<AskingRun> asking = new ArrayList<>();
         for (TaskOfRun question : oldest) {
-            RunFacts run = facts.get(question.rootId());
+            RunFacts run = facts.get(question.runId());
             OpenTask task = tasks.get(question.taskId());
             // the question may have been answered since the first query
             if (run != null && task != null) {
@@ -100,10 +100,10 @@ public final class LongestWaits {
                                 .formatted(INCIDENTS, atMost))
                 .query(LongestWaits::incident)
                 .list();
-        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::rootId));
+        Map<String, RunFacts> facts = runs.factsById(oldest.stream().map(IncidentOfRun::runId));
         List<RunWithIncident> stuck = new ArrayList<>();
         for (IncidentOfRun broken : oldest) {
-            RunFacts run = facts.get(broken.rootId());
+            RunFacts run = facts.get(broken.runId());
             if (run != null) {
                 String step =
                         wordings.step(broken.definition(), broken.incident().activity());

@@ -125,7 +125,7 @@ public final class Overview {
         List<String> ids = new ArrayList<>(search.all(RUNNING, AT_MOST));
         for (ClusterNow cluster : clusters) {
             if (cluster.use() != null) {
-                ids.remove(cluster.use().lease().rootId());
+                ids.remove(cluster.use().lease().runId());
             }
         }
         List<RunFacts> first = runs.facts(ids.subList(0, Math.min(ids.size(), atMost)));

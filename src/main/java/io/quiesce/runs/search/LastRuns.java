@@ -56,8 +56,8 @@ public final class LastRuns {
     }
 
     /** Whether the run has ended with its work done. */
-    public boolean endedWell(String rootId) {
-        return runs.find(rootId)
+    public boolean endedWell(String runId) {
+        return runs.find(runId)
                 .filter(run -> run.tone(startable.ends().of(run)).isDone())
                 .isPresent();
     }

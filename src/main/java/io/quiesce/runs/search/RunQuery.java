@@ -44,9 +44,9 @@ public record RunQuery(
             "text", "cluster", "node", "runbook", "version", "person", "outcome", "state", "from", "to", "sort",
             "page");
     private static final String NEWEST_FIRST = "-started";
-    private static final int LONGEST = 200;
-    private static final int MOST_WORDS = 8;
-    private static final int MOST_PAGES = 100_000;
+    private static final int MAX_LENGTH = 200;
+    private static final int MAX_WORDS = 8;
+    private static final int MAX_PAGES = 100_000;
 
     /** The sort keys. The URL spells them in lower case. */
     enum Order {
@@ -75,8 +75,8 @@ public record RunQuery(
     public static RunQuery of(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = filledParameters(parameters);
         int words = Words.searchPrefixes(given.getOrDefault("text", "")).size();
-        if (words > MOST_WORDS) {
-            throw RunRefused.wrong(RunSentences.tooLong("text", words, "words", MOST_WORDS));
+        if (words > MAX_WORDS) {
+            throw RunRefused.wrong(RunSentences.tooLong("text", words, "words", MAX_WORDS));
         }
         return new RunQuery(
                 number(given, "version", 0),
@@ -95,8 +95,8 @@ public record RunQuery(
             if (!KNOWN.contains(name)) {
                 throw RunRefused.wrong(RunSentences.notSearchable(name, KNOWN));
             }
-            if (value.length() > LONGEST) {
-                throw RunRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", LONGEST));
+            if (value.length() > MAX_LENGTH) {
+                throw RunRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));
             }
             if (!value.isEmpty()) {
                 given.put(name, value);
@@ -128,8 +128,8 @@ public record RunQuery(
         if (value == null) {
             return otherwise;
         }
-        if (!value.matches("[1-9]\\d{0,5}") || Integer.parseInt(value) > MOST_PAGES) {
-            throw RunRefused.unexpected(name, value, "a number from 1 to " + MOST_PAGES);
+        if (!value.matches("[1-9]\\d{0,5}") || Integer.parseInt(value) > MAX_PAGES) {
+            throw RunRefused.unexpected(name, value, "a number from 1 to " + MAX_PAGES);
         }
         return Integer.parseInt(value);
     }

@@ -34,7 +34,7 @@ public final class RunsByWord {
             fetch first 1 rows only) = 1""";
 
     private final JdbcClient jdbc;
-    private final int mostRead;
+    private final int maxRead;
 
     @Autowired
     RunsByWord(JdbcClient jdbc) {
@@ -44,11 +44,11 @@ public final class RunsByWord {
     /**
      * For tests.
      *
-     * @param mostRead the most rows fetched for a prefix before the runs are checked in batches instead
+     * @param maxRead the most rows fetched for a prefix before the runs are checked in batches instead
      */
-    public RunsByWord(JdbcClient jdbc, int mostRead) {
+    public RunsByWord(JdbcClient jdbc, int maxRead) {
         this.jdbc = jdbc;
-        this.mostRead = mostRead;
+        this.maxRead = maxRead;
     }
 
     /** Returns the runs that have all the words, in the given order. The stream may query the database lazily. */
@@ -57,7 +57,7 @@ public final class RunsByWord {
         List<WordRange> frequent = new ArrayList<>();
         for (WordRange word : words) {
             List<String> read = runsWith(word);
-            if (!word.isWhole() && read.size() > mostRead) {
+            if (!word.isWhole() && read.size() > maxRead) {
                 frequent.add(word);
             } else {
                 Set<String> matching = new HashSet<>(read);
@@ -68,7 +68,7 @@ public final class RunsByWord {
     }
 
     private List<String> runsWith(WordRange word) {
-        String bound = word.isWhole() ? "" : " fetch first " + (mostRead + 1) + " rows only";
+        String bound = word.isWhole() ? "" : " fetch first " + (maxRead + 1) + " rows only";
         return jdbc.sql("select root_id from run_word where word >= ? and word < ?" + bound)
                 .params(word.from(), word.to())
                 .query(String.class)

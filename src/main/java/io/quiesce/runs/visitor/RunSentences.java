@@ -1,6 +1,6 @@
 package io.quiesce.runs.visitor;
 
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.transcript.Transcript.PointOfNoReturn;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class RunSentences {
      * @param asks whether a task of the run waits for a person
      */
     public static String noWayBack(Optional<PointOfNoReturn> passed, boolean asks) {
-        String reason = passed.map(point -> PAST_THE_POINT.formatted(point.node(), Moments.text(point.since())))
+        String reason = passed.map(point -> PAST_THE_POINT.formatted(point.node(), TimeFormat.text(point.since())))
                 .orElse("The diagram of this run waits for no abort at this point. The run goes on to its end.");
         return reason + (asks ? " What its tasks ask can still be decided in Tasklist." : "");
     }

@@ -27,7 +27,7 @@ public record Visitor(String person, Set<String> groups) {
                 : new Visitor(now.getUserId(), Set.copyOf(Objects.requireNonNullElse(now.getGroupIds(), List.of())));
     }
 
-    public boolean mayLook() {
+    public boolean mayView() {
         return has(Privilege.SEE_RUNS);
     }
 

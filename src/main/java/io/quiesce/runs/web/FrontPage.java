@@ -46,7 +46,7 @@ final class FrontPage {
     @GetMapping("/")
     String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
         model.addAttribute("notDeployed", notDeployed.now());
-        if (visitor.mayLook()) {
+        if (visitor.mayView()) {
             model.addAttribute("now", overview.now(all));
             model.addAttribute("runbooks", startable.runbooks());
             model.addAttribute("toSetUp", addresses.sentences());

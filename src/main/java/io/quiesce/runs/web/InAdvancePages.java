@@ -53,7 +53,7 @@ final class InAdvancePages {
         model.addAttribute("areTold", requests.areTold());
         model.addAttribute("first", today);
         model.addAttribute("last", today.plusYears(1));
-        model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
+        model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "in-advance";
     }
 
@@ -72,9 +72,9 @@ final class InAdvancePages {
         }
         // PostgreSQL cannot store a zero byte in text
         String why = reason.replace("\0", "").strip();
-        if (why.isEmpty() || why.length() > RunAbort.LONGEST_REASON) {
+        if (why.isEmpty() || why.length() > RunAbort.MAX_REASON) {
             throw RunRefused.wrong(
-                    "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.LONGEST_REASON));
+                    "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.MAX_REASON));
         }
         requests.ask(clusters.stream().distinct().toList(), backend, why, endOfDay(until), visitor.person());
         return "redirect:/in-advance";

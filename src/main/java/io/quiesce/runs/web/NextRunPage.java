@@ -7,7 +7,7 @@ import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.search.LastRuns;
-import io.quiesce.runs.search.SameAgain;
+import io.quiesce.runs.search.RepeatedRun;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
@@ -26,10 +26,11 @@ final class NextRunPage {
     private final RunList runs;
     private final StartableRunbooks startable;
     private final LastRuns lastRuns;
-    private final SameAgain again;
+    private final RepeatedRun again;
     private final NextRunStarter starter;
 
-    NextRunPage(RunList runs, StartableRunbooks startable, LastRuns lastRuns, SameAgain again, NextRunStarter starter) {
+    NextRunPage(
+            RunList runs, StartableRunbooks startable, LastRuns lastRuns, RepeatedRun again, NextRunStarter starter) {
         this.runs = runs;
         this.startable = startable;
         this.lastRuns = lastRuns;
@@ -38,23 +39,23 @@ final class NextRunPage {
     }
 
     /** Leads to the new run, or to the start form if that asks for more than this page knows. */
-    @PostMapping("/runs/{rootId}/next")
-    String start(@PathVariable String rootId, Visitor visitor) {
+    @PostMapping("/runs/{runId}/next")
+    String start(@PathVariable String runId, Visitor visitor) {
         visitor.require(Privilege.START);
-        RunFacts run = runs.find(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        RunFacts run = runs.find(runId).orElseThrow(() -> RunRefused.unknown("run", runId));
         Optional<NextRunbook> same = again.of(run);
         NextRunbook next = same.or(() -> startable.ends().next(run))
                 .orElseThrow(() -> RunRefused.notNow("No runbook follows the end of this run."));
         // a second click leads to the run that the first one started
         Optional<Lease> begun = starter.leaseIfBegun(next, run);
         if (begun.isPresent()) {
-            return "redirect:/runs/" + begun.get().rootId();
+            return "redirect:/runs/" + begun.get().runId();
         }
         if (!(same.isPresent() ? again.isLast(run) : lastRuns.determinesState(run))) {
             throw RunRefused.notNow("Other runs have worked on %s since this one.".formatted(run.cluster()));
         }
         if (same.isPresent()) {
-            return "redirect:/runs/" + starter.start(next.key(), again.values(rootId));
+            return "redirect:/runs/" + starter.start(next.key(), again.values(runId));
         }
         return starter.needsForm(next)
                 ? "redirect:/camunda/app/tasklist/default/#/?processStart=" + next.key()

@@ -3,10 +3,10 @@ package io.quiesce.runs.web;
 import io.quiesce.basics.Json;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.TaskQuestions;
-import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.history.Whereabouts;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.runs.web.RunRefusals.RefusalBody;
@@ -38,15 +38,19 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class QuestionApi {
 
-    private final Whereabouts whereabouts;
+    private final ActivityQueries activityQueries;
     private final RunList runs;
     private final TaskQuestions questions;
     private final PlanAtApproval plans;
     private final FormService forms;
 
     QuestionApi(
-            Whereabouts whereabouts, RunList runs, TaskQuestions questions, PlanAtApproval plans, FormService forms) {
-        this.whereabouts = whereabouts;
+            ActivityQueries activityQueries,
+            RunList runs,
+            TaskQuestions questions,
+            PlanAtApproval plans,
+            FormService forms) {
+        this.activityQueries = activityQueries;
         this.runs = runs;
         this.questions = questions;
         this.plans = plans;
@@ -54,13 +58,13 @@ final class QuestionApi {
     }
 
     /** Returns the open questions, the oldest first. */
-    @GetMapping("/runs/{rootId}/questions")
-    List<OpenQuestion> open(@PathVariable String rootId, Visitor visitor) {
-        if (runs.rootOf(rootId).isEmpty()) {
-            throw runs.unknown(rootId);
+    @GetMapping("/runs/{runId}/questions")
+    List<OpenQuestion> open(@PathVariable String runId, Visitor visitor) {
+        if (runs.rootOf(runId).isEmpty()) {
+            throw runs.unknown(runId);
         }
         List<OpenQuestion> open = new ArrayList<>();
-        for (OpenTask task : whereabouts.tasks(rootId)) {
+        for (OpenTask task : activityQueries.tasks(runId)) {
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
                     .ifPresent(question -> open.add(
@@ -78,21 +82,21 @@ final class QuestionApi {
      * @param answer {@code decision}, {@code comment} and the other fields of the form, by name
      * @param plan the fingerprint of the plan that the person read; the answer is refused if the run has another now
      */
-    @PostMapping(path = "/runs/{rootId}/questions/{taskId}", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @PostMapping(path = "/runs/{runId}/questions/{taskId}", consumes = MediaType.APPLICATION_JSON_VALUE)
     AnswerReceipt answer(
-            @PathVariable String rootId,
+            @PathVariable String runId,
             @PathVariable String taskId,
             @RequestParam Optional<String> plan,
             @RequestBody Map<String, @Nullable Object> answer) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
-        if (!runOfTask.equals(Optional.of(rootId))) {
+        if (!runOfTask.equals(Optional.of(runId))) {
             throw RunRefused.unknown("question in this run", taskId);
         }
         plan.ifPresent(read -> requireSamePlan(taskId, read));
         Map<String, Object> variables = new TreeMap<>();
         answer.forEach((name, value) -> variables.put(name, variable(value)));
         forms.submitTaskForm(taskId, variables);
-        return new AnswerReceipt(rootId, taskId, "Your answer was taken.");
+        return new AnswerReceipt(runId, taskId, "Your answer was taken.");
     }
 
     private void requireSamePlan(String taskId, String read) {
@@ -119,8 +123,7 @@ final class QuestionApi {
     ResponseEntity<RefusalBody> refused(RestException refused) {
         HttpStatus status = Objects.requireNonNullElse(
                 HttpStatus.resolve(refused.getStatus().getStatusCode()), HttpStatus.BAD_REQUEST);
-        String sentence =
-                ForWhoeverAsked.among(refused).map(ForWhoeverAsked::getMessage).orElse(refused.getMessage());
+        String sentence = Refusal.among(refused).map(Refusal::getMessage).orElse(refused.getMessage());
         return RunRefusals.refusal(status, String.valueOf(sentence));
     }
 

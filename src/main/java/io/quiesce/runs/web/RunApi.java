@@ -39,18 +39,18 @@ final class RunApi {
     /** A run, and a process instance in it. */
     record InstanceInRun(String run, String instance) {}
 
-    @GetMapping("/runs/{rootId}/live")
+    @GetMapping("/runs/{runId}/live")
     LiveRun live(
-            @PathVariable String rootId,
+            @PathVariable String runId,
             @RequestParam(defaultValue = "" + RunFeed.COMMANDS) int commands,
             @RequestParam(required = false) @Nullable String drain) {
-        return reader.read(rootId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", rootId));
+        return reader.read(runId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", runId));
     }
 
     /** Streams the run's current state and then every change, until the run has ended and is cleaned up. */
-    @GetMapping(path = "/runs/{rootId}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    ResponseEntity<SseEmitter> events(@PathVariable String rootId) {
-        SseEmitter events = feed.follow(rootId).orElseThrow(() -> RunRefused.unknown("run", rootId));
+    @GetMapping(path = "/runs/{runId}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    ResponseEntity<SseEmitter> events(@PathVariable String runId) {
+        SseEmitter events = feed.follow(runId).orElseThrow(() -> RunRefused.unknown("run", runId));
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
                 // a buffering proxy would hold back all events until the run ends
@@ -59,24 +59,23 @@ final class RunApi {
     }
 
     /** Returns one page of the run's matching commands, the newest first. */
-    @GetMapping("/runs/{rootId}/commands")
+    @GetMapping("/runs/{runId}/commands")
     FoundCommands commands(
-            @PathVariable String rootId,
+            @PathVariable String runId,
             @RequestParam(defaultValue = "") String text,
             @RequestParam(defaultValue = "") String node,
             @RequestParam(defaultValue = "") String step,
             @RequestParam(defaultValue = "") String how,
             @RequestParam(defaultValue = "100") int limit,
             @RequestParam(defaultValue = "" + RunReader.NEWEST) long before) {
-        return reader.commands(rootId, new CommandQuery(text, node, step, OutcomeFilter.of(how)), limit, before)
-                .orElseThrow(() -> RunRefused.unknown("run", rootId));
+        return reader.commands(runId, new CommandQuery(text, node, step, OutcomeFilter.of(how)), limit, before)
+                .orElseThrow(() -> RunRefused.unknown("run", runId));
     }
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */
-    @GetMapping("/runs/{rootId}/decisions/{number}")
-    JsonNode formValues(@PathVariable String rootId, @PathVariable long number) {
-        return evidence.formValues(rootId, number)
-                .orElseThrow(() -> RunRefused.unknown("decision in this run", number));
+    @GetMapping("/runs/{runId}/decisions/{number}")
+    JsonNode formValues(@PathVariable String runId, @PathVariable long number) {
+        return evidence.formValues(runId, number).orElseThrow(() -> RunRefused.unknown("decision in this run", number));
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */

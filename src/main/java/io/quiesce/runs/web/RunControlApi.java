@@ -30,24 +30,23 @@ final class RunControlApi {
 
     record ControlReceipt(String run, String text) {}
 
-    @PostMapping(path = "/runs/{rootId}/abort", consumes = MediaType.APPLICATION_JSON_VALUE)
-    ResponseEntity<ControlReceipt> abort(
-            @PathVariable String rootId, @RequestBody ReasonBody request, Visitor visitor) {
-        aborts.abort(rootId, visitor, request.reason());
+    @PostMapping(path = "/runs/{runId}/abort", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ResponseEntity<ControlReceipt> abort(@PathVariable String runId, @RequestBody ReasonBody request, Visitor visitor) {
+        aborts.abort(runId, visitor, request.reason());
         String text = "The run is being aborted: its remote work is stopped and what it created is removed.";
-        return ResponseEntity.accepted().body(new ControlReceipt(rootId, text));
+        return ResponseEntity.accepted().body(new ControlReceipt(runId, text));
     }
 
-    @PostMapping("/runs/{rootId}/retry")
-    ResponseEntity<ControlReceipt> retry(@PathVariable String rootId, Visitor visitor) {
-        stuck.retry(rootId, visitor);
-        return ResponseEntity.accepted().body(new ControlReceipt(rootId, "What was stuck is being tried again."));
+    @PostMapping("/runs/{runId}/retry")
+    ResponseEntity<ControlReceipt> retry(@PathVariable String runId, Visitor visitor) {
+        stuck.retry(runId, visitor);
+        return ResponseEntity.accepted().body(new ControlReceipt(runId, "What was stuck is being tried again."));
     }
 
     /** Releases the cluster that an ended run still holds, after an administrator has inspected it. */
-    @PostMapping(path = "/runs/{rootId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
-    ControlReceipt giveBack(@PathVariable String rootId, @RequestBody ReasonBody request, Visitor visitor) {
-        kept.giveBack(rootId, visitor, request.reason());
-        return new ControlReceipt(rootId, "The cluster is free again.");
+    @PostMapping(path = "/runs/{runId}/give-back", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ControlReceipt giveBack(@PathVariable String runId, @RequestBody ReasonBody request, Visitor visitor) {
+        kept.giveBack(runId, visitor, request.reason());
+        return new ControlReceipt(runId, "The cluster is free again.");
     }
 }

@@ -59,9 +59,9 @@ final class RunDownloads {
     }
 
     /** The diagram of a process that this run used, in the version that it used. */
-    @GetMapping("/runs/{rootId}/diagram/{definitionId}")
-    ResponseEntity<byte[]> diagram(@PathVariable String rootId, @PathVariable String definitionId) {
-        boolean used = runs.instances(rootId, RunList.MOST_INSTANCES).stream()
+    @GetMapping("/runs/{runId}/diagram/{definitionId}")
+    ResponseEntity<byte[]> diagram(@PathVariable String runId, @PathVariable String definitionId) {
+        boolean used = runs.instances(runId, RunList.MAX_INSTANCES).stream()
                 .anyMatch(instance -> instance.getProcessDefinitionId().equals(definitionId));
         if (!used) {
             throw RunRefused.unknown("diagram in this run", definitionId);
@@ -81,29 +81,29 @@ final class RunDownloads {
     }
 
     /** The record of a run as a page that needs no server. */
-    @GetMapping("/runs/{rootId}/record.html")
-    void recordAsPage(@PathVariable String rootId, HttpServletResponse response) throws IOException {
-        RunExport export = beginDownload(rootId, response, MediaType.TEXT_HTML);
+    @GetMapping("/runs/{runId}/record.html")
+    void recordAsPage(@PathVariable String runId, HttpServletResponse response) throws IOException {
+        RunExport export = beginDownload(runId, response, MediaType.TEXT_HTML);
         writer.writePage(export, response.getWriter());
     }
 
     /** The record of a run for programs. */
-    @GetMapping("/runs/{rootId}/record.json")
-    void recordAsJson(@PathVariable String rootId, HttpServletResponse response) throws IOException {
-        RunExport export = beginDownload(rootId, response, MediaType.APPLICATION_JSON);
+    @GetMapping("/runs/{runId}/record.json")
+    void recordAsJson(@PathVariable String runId, HttpServletResponse response) throws IOException {
+        RunExport export = beginDownload(runId, response, MediaType.APPLICATION_JSON);
         writer.writeJson(export, response.getWriter());
     }
 
     /** Returns a command's standard input as plain text. */
-    @GetMapping("/runs/{rootId}/commands/{number}/in")
-    ResponseEntity<byte[]> input(@PathVariable String rootId, @PathVariable long number) {
-        return text(evidence.input(rootId, number).orElseThrow(() -> RunRefused.unknown("input in this run", number)));
+    @GetMapping("/runs/{runId}/commands/{number}/in")
+    ResponseEntity<byte[]> input(@PathVariable String runId, @PathVariable long number) {
+        return text(evidence.input(runId, number).orElseThrow(() -> RunRefused.unknown("input in this run", number)));
     }
 
     /** Returns a command's whole stored output as plain text. */
-    @GetMapping("/runs/{rootId}/commands/{number}/{stream:out|err}")
-    ResponseEntity<byte[]> output(@PathVariable String rootId, @PathVariable long number, @PathVariable String stream) {
-        return text(evidence.output(rootId, number, stream)
+    @GetMapping("/runs/{runId}/commands/{number}/{stream:out|err}")
+    ResponseEntity<byte[]> output(@PathVariable String runId, @PathVariable long number, @PathVariable String stream) {
+        return text(evidence.output(runId, number, stream)
                 .orElseThrow(() -> RunRefused.unknown("output in this run", number + " " + stream)));
     }
 
@@ -113,27 +113,26 @@ final class RunDownloads {
     }
 
     /** A bug report of the run, to be pasted into an issue tracker. */
-    @GetMapping("/runs/{rootId}/reports/{number}.md")
+    @GetMapping("/runs/{runId}/reports/{number}.md")
     ResponseEntity<byte[]> report(
-            @PathVariable String rootId,
+            @PathVariable String runId,
             @PathVariable int number,
             @RequestParam(defaultValue = "false") boolean masked) {
         MediaType markdown = new MediaType(MediaType.TEXT_MARKDOWN, StandardCharsets.UTF_8);
-        return file(markdown, rootId, number, masked, ReportFormat.md);
+        return file(markdown, runId, number, masked, ReportFormat.md);
     }
 
     /** Returns a bug report together with its logs. */
-    @GetMapping("/runs/{rootId}/reports/{number}.zip")
+    @GetMapping("/runs/{runId}/reports/{number}.zip")
     ResponseEntity<byte[]> archive(
-            @PathVariable String rootId,
+            @PathVariable String runId,
             @PathVariable int number,
             @RequestParam(defaultValue = "false") boolean masked) {
-        return file(new MediaType("application", "zip"), rootId, number, masked, ReportFormat.zip);
+        return file(new MediaType("application", "zip"), runId, number, masked, ReportFormat.zip);
     }
 
-    private ResponseEntity<byte[]> file(
-            MediaType type, String rootId, int number, boolean masked, ReportFormat format) {
-        byte[] bytes = reports.file(rootId, number, masked, format)
+    private ResponseEntity<byte[]> file(MediaType type, String runId, int number, boolean masked, ReportFormat format) {
+        byte[] bytes = reports.file(runId, number, masked, format)
                 .orElseThrow(() -> RunRefused.unknown("bug report in this run", number));
         return asItIs(type)
                 .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, format)))
@@ -141,8 +140,8 @@ final class RunDownloads {
     }
 
     /** Reads the record of a run and sets the headers of its download. */
-    private RunExport beginDownload(String rootId, HttpServletResponse response, MediaType type) {
-        RunExport export = exports.read(rootId).orElseThrow(() -> runs.unknown(rootId));
+    private RunExport beginDownload(String runId, HttpServletResponse response, MediaType type) {
+        RunExport export = exports.read(runId).orElseThrow(() -> runs.unknown(runId));
         AS_IT_IS.forEach(response::setHeader);
         response.setContentType(type.toString());
         response.setCharacterEncoding(StandardCharsets.UTF_8.name());

@@ -33,16 +33,16 @@ final class RunPages {
         this.plans = plans;
     }
 
-    @GetMapping("/runs/{rootId}")
-    String run(@PathVariable String rootId, Model model, Visitor visitor) {
-        LiveRun live = reader.read(rootId, 0, null).orElseThrow(() -> runs.unknown(rootId));
+    @GetMapping("/runs/{runId}")
+    String run(@PathVariable String runId, Model model, Visitor visitor) {
+        LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> runs.unknown(runId));
         model.addAttribute("run", live.run());
-        model.addAttribute("missing", runs.deletedPhases(rootId));
-        model.addAttribute("hasPlan", plans.exists(rootId));
+        model.addAttribute("missing", runs.deletedPhases(runId));
+        model.addAttribute("hasPlan", plans.exists(runId));
         model.addAttribute("answer", live.answer());
         model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
-        model.addAttribute("longestReason", RunAbort.LONGEST_REASON);
+        model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "run";
     }
 

@@ -49,7 +49,7 @@ final class RunRefusals {
 
     private Optional<String> runInPath(HttpServletRequest request) {
         Object variables = request.getAttribute(HandlerMapping.URI_TEMPLATE_VARIABLES_ATTRIBUTE);
-        return variables instanceof Map<?, ?> map && map.get("rootId") instanceof String id
+        return variables instanceof Map<?, ?> map && map.get("runId") instanceof String id
                 ? runs.rootOf(id)
                 : Optional.empty();
     }

@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 final class RunSearchPage {
 
-    private static final int MOST_IN_A_FILE = 100_000;
+    private static final int MAX_IN_A_FILE = 100_000;
     private static final int AT_ONCE = 500;
 
     /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
@@ -97,7 +97,7 @@ final class RunSearchPage {
 
     /** Returns the same status as the run's own page. */
     private static Tone tone(RunFacts run, Set<String> broken, Set<String> asking, RunbookEnds ends) {
-        if (!run.goesOn()) {
+        if (!run.isActive()) {
             return run.tone(ends.of(run));
         }
         if (broken.contains(run.id())) {
@@ -131,7 +131,7 @@ final class RunSearchPage {
             @RequestHeader(name = HttpHeaders.ACCEPT, defaultValue = "") String accepted,
             HttpServletResponse response)
             throws IOException {
-        List<String> ids = search.all(RunQuery.of(parameters, zone), MOST_IN_A_FILE);
+        List<String> ids = search.all(RunQuery.of(parameters, zone), MAX_IN_A_FILE);
         response.setContentType("text/csv;charset=UTF-8");
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,

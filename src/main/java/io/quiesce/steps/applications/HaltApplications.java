@@ -50,9 +50,9 @@ public final class HaltApplications implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId()); // throws unless the plan is approved
+        plans.of(assignment.runId()); // throws unless the plan is approved
         List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.HALT_APPLICATIONS));
-        for (Application application : nodes.scope(assignment.rootId()).remainingApplications()) {
+        for (Application application : nodes.scope(assignment.runId()).remainingApplications()) {
             Optional<Outcome> unfinished = rounds.next(
                             assignment, Verb.HALT, application, chosen, due -> recordHalt(assignment, application, due))
                     .outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
@@ -66,7 +66,7 @@ public final class HaltApplications implements Step {
 
     private void recordHalt(Assignment assignment, Application application, List<Target> targets) {
         plans.require(assignment, SharedSteps.HALT_APPLICATIONS);
-        targets.forEach(target ->
-                records.halted(assignment.rootId(), new HaltedApplication(target.node(), application.name())));
+        targets.forEach(
+                target -> records.halted(assignment.runId(), new HaltedApplication(target.node(), application.name())));
     }
 }

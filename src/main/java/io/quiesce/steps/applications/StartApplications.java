@@ -52,11 +52,11 @@ public final class StartApplications implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String cluster = plans.of(assignment.rootId()).cluster();
+        String cluster = plans.of(assignment.runId()).cluster();
         List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.START_APPLICATIONS));
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
         List<Application> order =
-                new ArrayList<>(nodes.scope(assignment.rootId()).remainingApplications());
+                new ArrayList<>(nodes.scope(assignment.runId()).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
             List<Target> ran = chosen.stream()
@@ -80,7 +80,7 @@ public final class StartApplications implements Step {
                 targets,
                 due -> plans.require(assignment, SharedSteps.START_APPLICATIONS));
         records.started(
-                assignment.rootId(),
+                assignment.runId(),
                 round.where(State.DONE).stream()
                         .map(target -> new HaltedApplication(target.node(), application.name()))
                         .toList());

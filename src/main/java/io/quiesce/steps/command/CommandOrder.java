@@ -58,15 +58,15 @@ public record CommandOrder(
     private static final Duration SLICE = Duration.ofMinutes(1);
 
     /** The minimum timeout. Lets the step fetch a result after the time limit, for example after a crash. */
-    private static final Duration SHORTEST = Duration.ofSeconds(5);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration CHECK_DEADLINE = Duration.ofMinutes(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final String ID = "run-command";
     static final String SKIPPING = "Whatever the command was for is not known to be so on these nodes.";
 
-    private static final int MOST_OUTPUT = 2800;
-    private static final int LEAST_OUTPUT = 200;
+    private static final int MAX_OUTPUT = 2800;
+    private static final int MIN_OUTPUT = 200;
 
     public CommandOrder {
         targets = List.copyOf(targets);
@@ -118,7 +118,7 @@ public record CommandOrder(
      * @param waited how much of the time limit is used up
      */
     Command command(Target target, Duration waited) {
-        Duration deadline = Collections.max(List.of(within.minus(waited), SHORTEST));
+        Duration deadline = Collections.max(List.of(within.minus(waited), MIN_TIMEOUT));
         if (!acts) {
             return Command.read(ID, filled(line, target), deadline);
         }
@@ -174,13 +174,13 @@ public record CommandOrder(
 
     /** Half of the time waited so far, within bounds. An hour of waiting adds about 120 transcript lines. */
     static Duration pause(Duration waited) {
-        return Pauses.after(waited.multipliedBy(5), SHORTEST, LONGEST_PAUSE);
+        return Pauses.after(waited.multipliedBy(5), MIN_TIMEOUT, MAX_PAUSE);
     }
 
     /** Returns the failure for these results, with an excerpt of each failed node's output. */
     Failure failure(Map<Target, CommandResult> results) {
         Map<Target, String> problems = problems(results);
-        int longest = Math.max(LEAST_OUTPUT, MOST_OUTPUT / problems.size());
+        int longest = Math.max(MIN_OUTPUT, MAX_OUTPUT / problems.size());
         Map<Target, String> excerpts = new TreeMap<>();
         results.forEach((target, result) -> {
             String output = output(result);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Parses the inputs of a command step. Pure. */
 final class CommandOrderReader {
 
-    private static final int LONGEST_LINE = 3900;
+    private static final int MAX_LINE = 3900;
 
     private CommandOrderReader() {}
 
@@ -90,9 +90,8 @@ final class CommandOrderReader {
         if (line.isBlank()) {
             throw refusal("No command is given.");
         }
-        if (line.length() > LONGEST_LINE) {
-            throw refusal(
-                    "The command has %d characters, expected %d at the most.".formatted(line.length(), LONGEST_LINE));
+        if (line.length() > MAX_LINE) {
+            throw refusal("The command has %d characters, expected %d at the most.".formatted(line.length(), MAX_LINE));
         }
         if (line.contains("\n") || line.contains("\r")) {
             throw refusal("The command has several lines, expected one: '%s'.".formatted(line));

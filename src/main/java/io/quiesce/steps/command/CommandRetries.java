@@ -57,14 +57,14 @@ final class CommandRetries {
     /** Returns the progress of this piece of work. A retry begins where the failed try ended. */
     CommandProgress progress(Assignment assignment, CommandOrder order, CommandChecks checks) {
         return values.progress(assignment)
-                .or(() -> values.failedTry(assignment.rootId(), key(assignment, order))
+                .or(() -> values.failedTry(assignment.runId(), key(assignment, order))
                         .flatMap(failed -> resume(assignment, order, checks, failed)))
                 .orElse(CommandProgress.from(assignment.since()));
     }
 
     private Optional<CommandProgress> resume(
             Assignment assignment, CommandOrder order, CommandChecks checks, FailedTry failed) {
-        Optional<Decision> decision = decisions.latest(assignment.rootId(), failed::isAnsweredBy);
+        Optional<Decision> decision = decisions.latest(assignment.runId(), failed::isAnsweredBy);
         if (decision.filter(made -> made.is(Decision.SKIP)).isPresent()) {
             return Optional.empty();
         }
@@ -77,7 +77,7 @@ final class CommandRetries {
                 .toList();
         if (!finished.isEmpty()) {
             transcript.note(
-                    assignment.rootId(),
+                    assignment.runId(),
                     "'%s' is not sent again to %s, where it has finished."
                             .formatted(order.line(), Naming.all(finished)));
         }
@@ -122,7 +122,7 @@ final class CommandRetries {
     void ended(Assignment assignment, CommandOrder order, CommandProgress progress, Optional<Failure> failure) {
         Instant now = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
         values.keepFailedTry(
-                assignment.rootId(),
+                assignment.runId(),
                 key(assignment, order),
                 failure.map(failed -> new FailedTry(now, failed.objects(), progress)));
     }

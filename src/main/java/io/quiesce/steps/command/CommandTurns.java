@@ -209,7 +209,7 @@ final class CommandTurns {
 
         private void note(String what, Map<Target, String> why) {
             why.forEach((target, text) -> transcript.note(
-                    assignment.rootId(),
+                    assignment.runId(),
                     "%s: '%s' %s, and the run goes on: %s".formatted(target.node(), order.line(), what, text)));
         }
 

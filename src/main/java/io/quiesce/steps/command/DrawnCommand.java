@@ -34,7 +34,7 @@ final class DrawnCommand {
 
     /** @param bean the bean name of the step in the diagram */
     Outcome run(Assignment assignment, String bean) {
-        RunScope scope = nodes.scope(assignment.rootId());
+        RunScope scope = nodes.scope(assignment.runId());
         CommandOrder order =
                 CommandOrderReader.read(assignment, scope, values.of(scope)).without(scope.leaveOut());
         if (order.targets().isEmpty()) {
@@ -67,7 +67,7 @@ final class DrawnCommand {
         if (name.isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
-        values.keep(assignment.rootId(), name.get(), answer);
+        values.keep(assignment.runId(), name.get(), answer);
         return new Outcome.Done(Map.of(name.get(), String.join(" ", answer)), Map.of());
     }
 

@@ -14,7 +14,7 @@ import java.util.Set;
 record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer, Optional<String> keepAs) {
 
     /** The capacity of an engine variable, in characters. */
-    private static final int LONGEST_ANSWER = 4000;
+    private static final int MAX_ANSWER = 4000;
 
     /** The character that the runner puts in place of invalid bytes. */
     private static final char NOT_UTF_8 = '\uFFFD';
@@ -33,9 +33,9 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
             throw new IllegalArgumentException("its answer is not UTF-8, so a later command would get another text");
         }
         int length = String.join(" ", values).length();
-        if (length > LONGEST_ANSWER) {
+        if (length > MAX_ANSWER) {
             throw new IllegalArgumentException(
-                    "its answer has %d characters, expected %d at the most".formatted(length, LONGEST_ANSWER));
+                    "its answer has %d characters, expected %d at the most".formatted(length, MAX_ANSWER));
         }
         return values;
     }

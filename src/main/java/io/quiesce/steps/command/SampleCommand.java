@@ -139,7 +139,7 @@ final class SampleCommand implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RunScope scope = nodes.scope(assignment.rootId());
+        RunScope scope = nodes.scope(assignment.runId());
         List<Target> targets = nodes.of(assignment, scope);
         String line = assignment.input("command");
         Map<String, List<String>> placeholders = values.of(scope);
@@ -255,7 +255,7 @@ final class SampleCommand implements Step {
 
         private void note(Target target, String why, String field) {
             transcript.note(
-                    assignment.rootId(),
+                    assignment.runId(),
                     "%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
                             .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
         }

@@ -19,7 +19,7 @@ public final class ConfirmedForce {
     public static Set<String> objects(Decisions decisions, Assignment assignment, String choice) {
         String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
         return decisions
-                .confirmed(assignment.rootId(), choice)
+                .confirmed(assignment.runId(), choice)
                 .orElseThrow(() ->
                         new StepRefused(Failure.of(assignment.step(), text).skippedBy("Nothing is forced.")))
                 .objects();

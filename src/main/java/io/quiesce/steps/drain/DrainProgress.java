@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter) {
 
     /** The shortest and the longest pause between two samples. */
-    static final Duration SHORTEST = Duration.ofSeconds(1);
+    static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
 
-    static final Duration LONGEST = Duration.ofSeconds(30);
+    static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration TREND_WINDOW = Duration.ofMinutes(5);
 
@@ -87,11 +87,11 @@ record DrainProgress(List<Sample> samples, Instant rebased, Duration stuckAfter)
 
     /**
      * Returns the pause before the next sample: a tenth of the forecast or, without one, of the time waited. The pause
-     * stays between {@link #SHORTEST} and {@link #LONGEST}. The end of a short drain is thus noticed at once, and hours
+     * stays between {@link #MIN_INTERVAL} and {@link #MAX_INTERVAL}. The end of a short drain is thus noticed at once, and hours
      * of waiting produce only a few hundred samples.
      */
     Duration pause(Optional<Duration> forecast) {
         Duration waited = Duration.between(samples.get(0).at(), latest().at());
-        return Pauses.after(forecast.orElse(waited), SHORTEST, LONGEST);
+        return Pauses.after(forecast.orElse(waited), MIN_INTERVAL, MAX_INTERVAL);
     }
 }

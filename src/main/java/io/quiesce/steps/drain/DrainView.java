@@ -1,11 +1,11 @@
 package io.quiesce.steps.drain;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remainder;
 import io.quiesce.plan.RemainingCount;
 import io.quiesce.plan.RemainingItem;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.drain.Drains.Outlook;
 import io.quiesce.transcript.Sample;
@@ -47,8 +47,8 @@ record DrainView(
                 stuck ? "stuck" : pace,
                 trend(progress, rows),
                 stuck ? "" : forecast,
-                Moments.text(progress.samples().get(0).at()),
-                Moments.text(latest.at()),
+                TimeFormat.text(progress.samples().get(0).at()),
+                TimeFormat.text(latest.at()),
                 rows);
     }
 

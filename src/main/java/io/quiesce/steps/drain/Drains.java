@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class Drains {
 
-    static final int MOST_ROWS = 100;
+    static final int MAX_ROWS = 100;
 
     private final Transcript transcript;
     private final DrainSettings settings;
@@ -120,7 +120,7 @@ public final class Drains {
         return new Outlook(PercentForecast.of(looks), moving);
     }
 
-    /** Returns the rows stored with a sample, at most {@link #MOST_ROWS}. */
+    /** Returns the rows stored with a sample, at most {@link #MAX_ROWS}. */
     public List<DrainRow> read(Sample sample) {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
@@ -149,10 +149,10 @@ public final class Drains {
     }
 
     private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
-        List<Sample> before = transcript.samples(assignment.rootId(), drain);
+        List<Sample> before = transcript.samples(assignment.runId(), drain);
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
         Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
-        transcript.recordSample(assignment.rootId(), drain, sample);
+        transcript.recordSample(assignment.runId(), drain, sample);
         return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }
 
@@ -170,7 +170,7 @@ public final class Drains {
     private Stream<String> rebasedNow(Assignment assignment) {
         RuntimeService engine = runtime.getObject();
         String[] instances =
-                engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.rootId()).list().stream()
+                engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.runId()).list().stream()
                         .map(ProcessInstance::getId)
                         .toArray(String[]::new);
         var variables = engine.createVariableInstanceQuery().processInstanceIdIn(instances);
@@ -181,6 +181,6 @@ public final class Drains {
     }
 
     private static List<DrainRow> bounded(List<DrainRow> rows) {
-        return List.copyOf(rows.subList(0, Math.min(rows.size(), MOST_ROWS)));
+        return List.copyOf(rows.subList(0, Math.min(rows.size(), MAX_ROWS)));
     }
 }

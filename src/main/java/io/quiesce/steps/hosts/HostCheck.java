@@ -46,7 +46,7 @@ public final class HostCheck {
     private final OwnControllers controllers;
     private final EngineHost engineHost;
     private final RunningApplications applications;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
 
     HostCheck(
             ChosenNodes nodes,
@@ -58,7 +58,7 @@ public final class HostCheck {
             OwnControllers controllers,
             EngineHost engineHost,
             RunningApplications applications,
-            StillThere stillThere) {
+            PresenceProbe presenceProbe) {
         this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
@@ -68,7 +68,7 @@ public final class HostCheck {
         this.controllers = controllers;
         this.engineHost = engineHost;
         this.applications = applications;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
     }
 
     /**
@@ -86,13 +86,13 @@ public final class HostCheck {
 
     /** Checks every node, for a runbook that has no probes of a stack. */
     public List<Finding> ofAllNodes(Assignment assignment, boolean mayBeOff) {
-        List<String> all = nodes.scope(assignment.rootId()).cluster().nodeNames();
+        List<String> all = nodes.scope(assignment.runId()).cluster().nodeNames();
         return check(assignment, all, List.of(), mayBeOff).stream().sorted().toList();
     }
 
     private List<Finding> check(
             Assignment assignment, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff) {
-        String runId = assignment.rootId();
+        String runId = assignment.runId();
         CommandRunner runner = assignment.runner();
         RunScope scope = nodes.scope(runId);
         List<DrawnAct> acts = diagrams.of(runId).acts();
@@ -137,7 +137,7 @@ public final class HostCheck {
                 .toList();
         return leftOut.isEmpty()
                 ? List.of()
-                : stillThere.ask(scope.targets(leftOut), runner).entrySet().stream()
+                : presenceProbe.ask(scope.targets(leftOut), runner).entrySet().stream()
                         .map(node -> LeaveOut.ofNode(node.getKey().node(), node.getValue()))
                         .toList();
     }

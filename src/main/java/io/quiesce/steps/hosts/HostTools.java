@@ -49,14 +49,14 @@ final class HostTools {
     List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> look(target, runner)).forEach((target, reading) -> reading.asOptional()
+            fanOut.over(nodes, target -> probe(target, runner)).forEach((target, reading) -> reading.asOptional()
                     .orElse(List.of())
                     .forEach(text -> findings.add(Finding.blocks(target.node(), text))));
         }
         return findings;
     }
 
-    private static Reading<List<String>> look(Target target, CommandRunner runner) {
+    private static Reading<List<String>> probe(Target target, CommandRunner runner) {
         return Reading.readable(() -> Reading.of(
                 runner.run(target, Command.read("host-tools", script(), DEADLINE)),
                 exited -> new Reading.Read<>(lacks(Sections.read(WHAT, exited)))));

@@ -27,14 +27,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class OwnControllers {
 
-    private final ControllerLook look;
+    private final BmcProbe look;
     private final Controllers controllers;
     private final Inventory inventory;
     private final Leases leases;
     private final Transcript transcript;
 
-    OwnControllers(
-            ControllerLook look, Controllers controllers, Inventory inventory, Leases leases, Transcript transcript) {
+    OwnControllers(BmcProbe look, Controllers controllers, Inventory inventory, Leases leases, Transcript transcript) {
         this.look = look;
         this.controllers = controllers;
         this.inventory = inventory;
@@ -94,8 +93,8 @@ public final class OwnControllers {
      * Stores the power state of all nodes before a run switches one, to see later which controller follows that node.
      * Stores nothing if several nodes are switched, the controller is already proved, or another run holds a lease.
      */
-    public void beforeChange(String rootId, Collection<Target> switched, CommandRunner runner) {
-        controllers.keepBefore(rootId, Map.of());
+    public void beforeChange(String runId, Collection<Target> switched, CommandRunner runner) {
+        controllers.keepBefore(runId, Map.of());
         if (switched.size() != 1 || leases.all().size() > 1) {
             return;
         }
@@ -105,38 +104,38 @@ public final class OwnControllers {
         }
         Map<String, String> power = new TreeMap<>();
         PowerChange.byNode(probe(target.cluster(), runner)).forEach((node, state) -> power.put(node, state.name()));
-        controllers.keepBefore(rootId, power);
+        controllers.keepBefore(runId, power);
     }
 
     /** Probes again after a node has gone off. Records the proof if the change proves its controller. */
-    public void wentOff(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, ObservedPower.ON, runner);
+    public void wentOff(String runId, Target target, CommandRunner runner) {
+        proveByChange(runId, target, ObservedPower.ON, runner);
     }
 
     /** Probes again after a node has come up. Records the proof if the change proves its controller. */
-    public void cameUp(String rootId, Target target, CommandRunner runner) {
-        proveByChange(rootId, target, ObservedPower.OFF, runner);
+    public void cameUp(String runId, Target target, CommandRunner runner) {
+        proveByChange(runId, target, ObservedPower.OFF, runner);
     }
 
-    private void proveByChange(String rootId, Target target, ObservedPower was, CommandRunner runner) {
+    private void proveByChange(String runId, Target target, ObservedPower was, CommandRunner runner) {
         Map<String, ObservedPower> before = new TreeMap<>();
-        controllers.before(rootId).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
+        controllers.before(runId).forEach((node, state) -> before.put(node, ObservedPower.valueOf(state)));
         if (before.get(target.node()) != was) {
             return;
         }
-        controllers.keepBefore(rootId, Map.of());
+        controllers.keepBefore(runId, Map.of());
         List<ControlledNode> now = probe(target.cluster(), runner);
         if (leases.all().size() <= 1 && PowerChange.proves(target, before, PowerChange.byNode(now))) {
-            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(rootId, node));
+            now.stream().filter(node -> node.node().equals(target)).forEach(node -> keepProof(runId, node));
         }
     }
 
-    private void keepProof(String rootId, ControlledNode node) {
+    private void keepProof(String runId, ControlledNode node) {
         Target target = node.node();
         String uuid = node.controllerUuid().map(SystemUuid::text).orElse("");
         controllers.changed(target.cluster(), target.node(), new ProvedController(node.controller(), uuid));
         transcript.note(
-                rootId,
+                runId,
                 "%s: the controller at %s is proved to be its own, since the power there changed with the node alone"
                         .formatted(target.node(), node.controller()));
     }

@@ -96,7 +96,7 @@ public final class Reboots {
 
     /** Reads the boot of a node that has come up, so that a further reboot is noticed. */
     public void cameUp(Assignment assignment, Target target) {
-        String runId = assignment.rootId();
+        String runId = assignment.runId();
         if (boots.of(runId, target.node()).map(KnownBoot::rebootRequested).orElse(true)) {
             MachineProbe.read(target, assignment.runner())
                     .asOptional()

@@ -71,7 +71,7 @@ final class SameMachines implements ActGuard {
 
         Guarded(Assignment assignment, boolean canAsk) {
             this.assignment = assignment;
-            this.runId = assignment.rootId();
+            this.runId = assignment.runId();
             this.runner = assignment.runner();
             this.canAsk = canAsk;
         }

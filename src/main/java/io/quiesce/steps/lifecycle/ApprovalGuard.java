@@ -86,7 +86,7 @@ final class ApprovalGuard implements ActGuard {
         }
 
         private synchronized void checkChange() {
-            if (!mayChange && awaitsApproval(assignment.rootId())) {
+            if (!mayChange && awaitsApproval(assignment.runId())) {
                 throw ApprovedPlan.refusal(
                         "This step would change a host, but the runbook has an approval and nobody has given it yet. "
                                 + "The change was not sent. Draw the step after the approval.");

@@ -4,7 +4,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.Sighting;
@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 final class CleanUp {
 
     private final Transcript transcript;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final DrainSettings settings;
     private final Clock clock;
     private final FanOut everywhere;
@@ -39,14 +39,14 @@ final class CleanUp {
 
     CleanUp(
             Transcript transcript,
-            StillThere stillThere,
+            PresenceProbe presenceProbe,
             DrainSettings settings,
             Clock clock,
             @Qualifier("everywhere") FanOut everywhere,
             List<StackSupport> stacks,
             RunValues records) {
         this.transcript = transcript;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.settings = settings;
         this.clock = clock;
         this.everywhere = everywhere;
@@ -65,19 +65,20 @@ final class CleanUp {
     }
 
     private List<ProcessStop> stopProcesses(Assignment assignment) {
-        String rootId = assignment.rootId();
-        List<Target> targets = nodesThatMayBeOn(rootId);
+        String runId = assignment.runId();
+        List<Target> targets = nodesThatMayBeOn(runId);
         if (targets.isEmpty()) {
             return List.of();
         }
-        Map<String, Instant> askedToGoOff = transcript.powerOffRequests(rootId);
-        Set<Target> unended = transcript.nodesWithOpenActs(rootId);
+        Map<String, Instant> askedToGoOff = transcript.powerOffRequests(runId);
+        Set<Target> unended = transcript.nodesWithOpenActs(runId);
         Map<Target, CommandResult> results =
-                everywhere.over(targets, target -> assignment.runner().stop(target, Origin.runPrefix(rootId)));
+                everywhere.over(targets, target -> assignment.runner().stop(target, Origin.runPrefix(runId)));
         // a silent node may be powered off
         Map<Target, CommandResult> silent = new HashMap<>(results);
         silent.values().removeIf(result -> !Sighting.mayBeOff(result));
-        Map<Target, Sighting> seen = silent.isEmpty() ? Map.of() : stillThere.ask(silent.keySet(), assignment.runner());
+        Map<Target, Sighting> seen =
+                silent.isEmpty() ? Map.of() : presenceProbe.ask(silent.keySet(), assignment.runner());
         List<ProcessStop> stops = new ArrayList<>();
         results.forEach((target, result) -> {
             Instant asked = askedToGoOff.get(target.node());
@@ -86,10 +87,10 @@ final class CleanUp {
         return stops;
     }
 
-    private List<Target> nodesThatMayBeOn(String rootId) {
-        Set<String> off = new HashSet<>(records.off(rootId));
-        stacks.forEach(stack -> off.addAll(stack.stopped(rootId)));
-        return transcript.targets(rootId).stream()
+    private List<Target> nodesThatMayBeOn(String runId) {
+        Set<String> off = new HashSet<>(records.off(runId));
+        stacks.forEach(stack -> off.addAll(stack.stopped(runId)));
+        return transcript.targets(runId).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
     }

@@ -42,25 +42,25 @@ final class CleanUpDeletedRun implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
+        String runId = assignment.runId();
         Optional<String> noWayBack = stacks.stream()
-                .flatMap(stack -> stack.noWayBack(rootId).stream())
+                .flatMap(stack -> stack.noWayBack(runId).stream())
                 .findFirst();
         if (noWayBack.isPresent()) {
-            leases.keepAsEffectUnknown(rootId);
+            leases.keepAsEffectUnknown(runId);
             String kept = ": nothing was ended, and the cluster is kept until an administrator has looked at it.";
-            transcript.note(rootId, noWayBack.get() + kept);
+            transcript.note(runId, noWayBack.get() + kept);
             return Outcome.done();
         }
         if (assignment.round() == 0) {
-            transcript.note(rootId, "Now its remote work is ended, and what it created is removed.");
+            transcript.note(runId, "Now its remote work is ended, and what it created is removed.");
         }
         Outcome outcome = cleanUp.run(assignment);
-        debts.over(rootId);
+        debts.over(runId);
         if (outcome instanceof Outcome.Done) {
             reportNodeStates.run(assignment);
-            if (!leases.isEffectUnknown(rootId)) {
-                leases.release(rootId);
+            if (!leases.isEffectUnknown(runId)) {
+                leases.release(runId);
             }
         }
         return outcome;

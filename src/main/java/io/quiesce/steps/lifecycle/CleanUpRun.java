@@ -30,7 +30,7 @@ final class CleanUpRun implements Step {
 
     static final int TRIES = 3;
     static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
     private final CleanUp cleanUp;
     private final Plans plans;
@@ -48,7 +48,7 @@ final class CleanUpRun implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
+        String runId = assignment.runId();
         CleanUpReport report = cleanUp.run(assignment);
         if (!report.goingOff().isEmpty()) {
             return waitFor(report.goingOff(), assignment);
@@ -56,34 +56,33 @@ final class CleanUpRun implements Step {
         if (!report.left().isEmpty() && assignment.round() < TRIES - 1) {
             return Outcome.again(PAUSE);
         }
-        report.done().forEach(sentence -> transcript.note(rootId, sentence));
-        report.left().forEach(sentence -> transcript.note(rootId, "Left behind: " + sentence));
-        actsThatStay(rootId).ifPresent(sentence -> transcript.note(rootId, sentence));
+        report.done().forEach(sentence -> transcript.note(runId, sentence));
+        report.left().forEach(sentence -> transcript.note(runId, "Left behind: " + sentence));
+        actsThatStay(runId).ifPresent(sentence -> transcript.note(runId, sentence));
         if (!report.unknown().isEmpty()) {
-            leases.keepAsEffectUnknown(rootId);
+            leases.keepAsEffectUnknown(runId);
             transcript.note(
-                    rootId,
+                    runId,
                     "What this run began on %s may go on: the cluster is kept until an administrator has looked at it."
                             .formatted(String.join(", ", report.unknown())));
         }
         return Outcome.done();
     }
 
-    private Optional<String> actsThatStay(String rootId) {
-        Optional<List<DrawnRow>> rows = plans.of(rootId).flatMap(kept -> PlanBody.drawnRows(kept.body()));
-        return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(rootId));
+    private Optional<String> actsThatStay(String runId) {
+        Optional<List<DrawnRow>> rows = plans.of(runId).flatMap(kept -> PlanBody.drawnRows(kept.body()));
+        return ActsThatStay.sentence(rows.orElse(List.of()), transcript.actLines(runId));
     }
 
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
     private Outcome waitFor(List<String> goingOff, Assignment assignment) {
         if (assignment.round() == 0) {
             transcript.note(
-                    assignment.rootId(),
+                    assignment.runId(),
                     "This run has just asked %s to go off, which cannot be taken back: it is waited for."
                             .formatted(String.join(", ", goingOff)));
         }
-        return Outcome.again(
-                Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), PAUSE, LONGEST_PAUSE));
+        return Outcome.again(Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), PAUSE, MAX_PAUSE));
     }
 
     @Override

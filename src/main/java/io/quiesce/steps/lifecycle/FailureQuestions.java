@@ -62,11 +62,11 @@ final class FailureQuestions {
     }
 
     /** Counts the automatic retries of the step that this failure came from. */
-    long automaticRetries(String rootId, Failure failure) {
-        String step = failures.scopeOf(rootId, Json.treeOf(failure))
+    long automaticRetries(String runId, Failure failure) {
+        String step = failures.scopeOf(runId, Json.treeOf(failure))
                 .map(DecisionScope::step)
                 .orElse("");
-        return decisions.of(rootId).stream()
+        return decisions.of(runId).stream()
                 .filter(decision -> decision.is(RETRY) && decision.person().equals(ITSELF))
                 .filter(decision -> decision.step().equals(step))
                 .count();

@@ -46,14 +46,14 @@ final class KeepDebts implements RunOver {
     }
 
     @Override
-    public void over(String rootId) {
+    public void over(String runId) {
         for (StackSupport stack : stacks) {
-            stack.owed(rootId).forEach(debt -> debts.keep(rootId, debt));
+            stack.owed(runId).forEach(debt -> debts.keep(runId, debt));
         }
-        Debt.of(DebtKind.NODES_ON, stayOn(rootId)).ifPresent(debt -> debts.keep(rootId, debt));
-        int leftOut = stepsLeftOut(decisions.of(rootId));
+        Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));
+        int leftOut = stepsLeftOut(decisions.of(runId));
         if (leftOut > 0) {
-            debts.keep(rootId, new Debt(DebtKind.STEPS, leftOut, List.of()));
+            debts.keep(runId, new Debt(DebtKind.STEPS, leftOut, List.of()));
         }
     }
 
@@ -73,9 +73,9 @@ final class KeepDebts implements RunOver {
     }
 
     /** Returns the hosts, of any stack, that a person skipped and that did not shut down. */
-    private Set<String> stayOn(String rootId) {
-        Set<String> on = new TreeSet<>(decisions.skipped(rootId, ShutDownHosts.PHASE));
-        on.removeAll(records.off(rootId));
+    private Set<String> stayOn(String runId) {
+        Set<String> on = new TreeSet<>(decisions.skipped(runId, ShutDownHosts.PHASE));
+        on.removeAll(records.off(runId));
         return on;
     }
 }

@@ -62,13 +62,13 @@ final class NotifyPeople implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RunScope scope = nodes.scope(assignment.rootId());
+        RunScope scope = nodes.scope(assignment.runId());
         Lease lease = scope.lease();
         List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
         String text = FilledLine.of(assignment.input("text")).asText(values.of(scope));
         String id = "message-" + assignment.workId();
         messenger.take(
-                new RunbookMessage(id, lease.rootId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
+                new RunbookMessage(id, lease.runId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
         return Outcome.done();
     }
 }

@@ -9,7 +9,7 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.DebtKind;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.StackSupport;
@@ -40,7 +40,7 @@ final class ReportNodeStates implements Step {
     private final Leases leases;
     private final Inventory inventory;
     private final Transcript transcript;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final List<StackSupport> stacks;
     private final Debts debts;
 
@@ -48,52 +48,52 @@ final class ReportNodeStates implements Step {
             Leases leases,
             Inventory inventory,
             Transcript transcript,
-            StillThere stillThere,
+            PresenceProbe presenceProbe,
             List<StackSupport> stacks,
             Debts debts) {
         this.leases = leases;
         this.inventory = inventory;
         this.transcript = transcript;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.stacks = stacks;
         this.debts = debts;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        Map<Target, Sighting> seen = look(assignment);
+        String runId = assignment.runId();
+        Map<Target, Sighting> seen = probe(assignment);
         Map<String, String> states = new TreeMap<>();
-        for (Target target : transcript.targets(rootId)) {
+        for (Target target : transcript.targets(runId)) {
             states.put(target.node(), "not in the inventory any more, so nobody was asked whether it is up");
         }
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
-        states.forEach((node, state) -> transcript.note(rootId, node + " is " + state));
+        states.forEach((node, state) -> transcript.note(runId, node + " is " + state));
         Map<String, NodePresence> presences = new TreeMap<>();
         seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
         keepDebts(assignment, presences);
-        stacks.forEach(stack -> stack.notPutBack(rootId).ifPresent(sentence -> transcript.note(rootId, sentence)));
-        Set<String> asked = transcript.powerOffRequests(rootId).keySet();
+        stacks.forEach(stack -> stack.notPutBack(runId).ifPresent(sentence -> transcript.note(runId, sentence)));
+        Set<String> asked = transcript.powerOffRequests(runId).keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
     private void keepDebts(Assignment assignment, Map<String, NodePresence> presences) {
-        debts.keep(assignment.rootId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
-        debts.keep(assignment.rootId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+        debts.keep(assignment.runId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        debts.keep(assignment.runId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
         List<String> machinesOff = new ArrayList<>();
         stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(assignment, presences)));
-        debts.keep(assignment.rootId(), DebtKind.MACHINES_OFF, machinesOff);
+        debts.keep(assignment.runId(), DebtKind.MACHINES_OFF, machinesOff);
     }
 
     /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
-    private Map<Target, Sighting> look(Assignment assignment) {
-        List<Target> targets = leases.ofRunIfAny(assignment.rootId())
+    private Map<Target, Sighting> probe(Assignment assignment) {
+        List<Target> targets = leases.ofRunIfAny(assignment.runId())
                 .flatMap(lease -> inventory.cluster(lease.cluster()))
                 .map(RunScope::allTargets)
                 .orElse(List.of());
-        return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, assignment.runner());
     }
 
     /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */

@@ -10,7 +10,7 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Naming;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Superseded;
@@ -38,14 +38,14 @@ final class RetryOnceMended implements Step {
 
     private static final Logger log = LoggerFactory.getLogger(RetryOnceMended.class);
 
-    private static final int MOST_RETRIES = 3;
+    private static final int MAX_RETRIES = 3;
 
     /** The time limit for automatic retries. Operators do not expect a run to resume by itself hours later. */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     private final FailureQuestions questions;
     private final Leases leases;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final DrainSettings settings;
     private final Clock clock;
@@ -53,13 +53,13 @@ final class RetryOnceMended implements Step {
     RetryOnceMended(
             FailureQuestions questions,
             Leases leases,
-            StillThere stillThere,
+            PresenceProbe presenceProbe,
             Transcript transcript,
             DrainSettings settings,
             Clock clock) {
         this.questions = questions;
         this.leases = leases;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.settings = settings;
         this.clock = clock;
@@ -68,25 +68,25 @@ final class RetryOnceMended implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         try {
-            return look(assignment);
+            return probe(assignment);
         } catch (RuntimeException e) {
             if (e instanceof Superseded || DatabaseTrouble.of(e).isPresent()) {
                 throw e;
             }
-            log.warn("run {}: a person has to answer, since Quiesce could not: {}", assignment.rootId(), e.toString());
+            log.warn("run {}: a person has to answer, since Quiesce could not: {}", assignment.runId(), e.toString());
             return Outcome.done();
         }
     }
 
-    private Outcome look(Assignment assignment) {
+    private Outcome probe(Assignment assignment) {
         String task = assignment.input("task");
         Failure failure = Json.read("a failure", assignment.input("failure"), Failure.class);
-        Optional<Lease> lease = leases.ofRunIfAny(assignment.rootId());
+        Optional<Lease> lease = leases.ofRunIfAny(assignment.runId());
         Duration waited = Duration.between(assignment.since(), Instant.now(clock));
         if (lease.isEmpty()
-                || waited.compareTo(LONGEST) > 0
+                || waited.compareTo(MAX_WAIT) > 0
                 || !questions.offersRetry(task)
-                || questions.automaticRetries(assignment.rootId(), failure) >= MOST_RETRIES) {
+                || questions.automaticRetries(assignment.runId(), failure) >= MAX_RETRIES) {
             return Outcome.done();
         }
         if (assignment.round() == 0 || questions.isClaimed(task)) {
@@ -99,7 +99,8 @@ final class RetryOnceMended implements Step {
         List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
                 .map(node -> new Target(cluster, node))
                 .toList();
-        Collection<Sighting> seen = stillThere.ask(nodes, assignment.runner()).values();
+        Collection<Sighting> seen =
+                presenceProbe.ask(nodes, assignment.runner()).values();
         boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
         if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
             // a power control may lock the account after repeated failed logins

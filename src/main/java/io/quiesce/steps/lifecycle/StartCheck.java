@@ -54,7 +54,7 @@ final class StartCheck {
         Cluster cluster = inventory.require(start.cluster());
         if (!cluster.stack().isOf(runbook)) {
             return Optional.of("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
-                    .formatted(cluster.name(), cluster.stack().word(), runbook));
+                    .formatted(cluster.name(), cluster.stack().id(), runbook));
         }
         LeaveOut leaveOut = LeaveOut.of(start.settings().getOrDefault(LeaveOut.SETTING, ""));
         return conditions

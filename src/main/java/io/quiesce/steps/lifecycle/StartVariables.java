@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StartVariables(String cluster, String reason, Map<String, String> settings) {
 
-    static final int LONGEST_REASON = 2000;
+    static final int MAX_REASON = 2000;
     static final Set<String> ALWAYS = Set.of("cluster", "reason");
 
     /**
@@ -38,9 +38,9 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         }
         String cluster = required("cluster", given);
         String reason = required("reason", given);
-        if (reason.length() > LONGEST_REASON) {
+        if (reason.length() > MAX_REASON) {
             throw new StartRefused("The variable 'reason' has %d characters, expected %d at the most."
-                    .formatted(reason.length(), LONGEST_REASON));
+                    .formatted(reason.length(), MAX_REASON));
         }
         Map<String, String> settings = new TreeMap<>();
         known.forEach((name, setting) -> settings.put(name, checkedValue(name, setting, given)));

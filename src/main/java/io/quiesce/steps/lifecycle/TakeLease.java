@@ -124,28 +124,28 @@ final class TakeLease implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        if (!rootId.equals(execution.getProcessInstanceId())) {
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        if (!runId.equals(execution.getProcessInstanceId())) {
             // throws if the calling run holds no lease
-            leases.ofRun(rootId);
+            leases.ofRun(runId);
             return;
         }
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
         StartCheck.CheckedStart start = check.check(definition, execution.getVariables());
         take(execution, definition, start.variables());
-        values.keepStart(rootId, start.furtherFields());
+        values.keepStart(runId, start.furtherFields());
     }
 
     private void take(DelegateExecution execution, ProcessDefinition runbook, StartVariables start) {
-        String rootId = execution.getProcessInstanceId();
+        String runId = execution.getProcessInstanceId();
         String cluster = start.cluster();
         try {
             leases.take(new Lease(
-                    cluster, rootId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock)));
+                    cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock)));
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, cluster);
         }
-        transcript.indexStart(rootId, start.node(), start.reason());
+        transcript.indexStart(runId, start.node(), start.reason());
         execution.setProcessBusinessKey(
                 start.node().map(node -> cluster + "/" + node).orElse(cluster));
         start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));

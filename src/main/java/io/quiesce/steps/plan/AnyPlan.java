@@ -46,11 +46,11 @@ public final class AnyPlan implements PlannedActs {
      *
      * @throws StepRefused if nobody has approved it, or if it is not the one that was approved
      */
-    public Surveyed of(String rootId) {
-        return plans.of(rootId)
+    public Surveyed of(String runId) {
+        return plans.of(runId)
                 .map(StoredPlan::survey)
                 .map(surveys::get)
-                .<Surveyed>map(survey -> approved.of(rootId, survey.plan()))
+                .<Surveyed>map(survey -> approved.of(runId, survey.plan()))
                 .orElseThrow(() -> ApprovedPlan.refusal("This run has no plan that a person could have approved."));
     }
 
@@ -63,7 +63,7 @@ public final class AnyPlan implements PlannedActs {
      * @throws StepRefused if the plan lacks the change or is not approved
      */
     public void require(Assignment assignment, String bean) {
-        plans.of(assignment.rootId()).ifPresent(plan -> requireListed(plan, assignment, bean));
+        plans.of(assignment.runId()).ifPresent(plan -> requireListed(plan, assignment, bean));
     }
 
     /**
@@ -71,7 +71,7 @@ public final class AnyPlan implements PlannedActs {
      * release, which listed changes only.
      */
     public void requireRead(Assignment assignment, String bean) {
-        plans.of(assignment.rootId())
+        plans.of(assignment.runId())
                 .filter(plan -> plan.approvedBy() != null && PlanBody.listsEveryCommand(plan.body()))
                 .ifPresent(plan -> requireListed(plan, assignment, bean));
     }
@@ -81,7 +81,7 @@ public final class AnyPlan implements PlannedActs {
         if (agreed.isEmpty()) {
             return; // the first release stored no rows
         }
-        of(assignment.rootId()); // throws unless the plan is approved
+        of(assignment.runId()); // throws unless the plan is approved
         boolean isWhole = PlanBody.listsEveryCommand(plan.body());
         List<List<DrawnRow>> missing = intendedRows(assignment, bean).stream()
                 .map(rows -> isWhole ? rows : ReleasedRows.of(rows))
@@ -105,7 +105,7 @@ public final class AnyPlan implements PlannedActs {
     /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
     private Collection<List<DrawnRow>> intendedRows(Assignment assignment, String bean) {
         Set<String> elements = new TreeSet<>();
-        List<DrawnRow> all = drawn.rowsOf(assignment.rootId(), act -> {
+        List<DrawnRow> all = drawn.rowsOf(assignment.runId(), act -> {
             if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
                 return act;
             }

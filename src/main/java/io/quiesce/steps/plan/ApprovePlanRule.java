@@ -34,11 +34,11 @@ final class ApprovePlanRule implements DecisionRule {
     }
 
     @Override
-    public Optional<String> whyNot(String rootId, String choice) {
+    public Optional<String> whyNot(String runId, String choice) {
         if (!choice.equals(APPROVE)) {
             return Optional.empty();
         }
-        Optional<StoredPlan> plan = plans.of(rootId);
+        Optional<StoredPlan> plan = plans.of(runId);
         if (plan.isEmpty()) {
             return Optional.of(NO_PLAN);
         }
@@ -54,26 +54,26 @@ final class ApprovePlanRule implements DecisionRule {
     }
 
     @Override
-    public Optional<String> needsSecondPerson(String rootId, String choice) {
+    public Optional<String> needsSecondPerson(String runId, String choice) {
         boolean givesUpFlush = choice.equals(APPROVE)
-                && plans.of(rootId).stream()
+                && plans.of(runId).stream()
                         .flatMap(kept -> PlanBody.findings(kept.body()).stream())
                         .anyMatch(finding -> LeaveOut.NOT_FLUSHED.equals(finding.kind()));
         return givesUpFlush ? Optional.of("The plan leaves volumes unflushed.") : Optional.empty();
     }
 
     @Override
-    public void answered(String rootId, String choice, String person) {
+    public void answered(String runId, String choice, String person) {
         if (!choice.equals(APPROVE)) {
             return;
         }
-        List<Finding> blocking = blocking(plans.of(rootId).orElseThrow(() -> new DecisionRefused(NO_PLAN)));
+        List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> new DecisionRefused(NO_PLAN)));
         if (!blocking.isEmpty()) {
             throw new DecisionRefused(
                     "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
                             .formatted(Finding.sentences(blocking, NAMED)));
         }
-        plans.approve(rootId, person);
-        machines.approve(rootId);
+        plans.approve(runId, person);
+        machines.approve(runId);
     }
 }

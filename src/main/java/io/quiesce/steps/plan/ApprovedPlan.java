@@ -42,13 +42,13 @@ public final class ApprovedPlan {
      * @param type the kind of plan that the run has
      * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
      */
-    public <T extends Surveyed> T of(String rootId, Class<T> type) {
-        Lease lease = leases.ofRun(rootId);
-        StoredPlan kept = plans.of(rootId)
+    public <T extends Surveyed> T of(String runId, Class<T> type) {
+        Lease lease = leases.ofRun(runId);
+        StoredPlan kept = plans.of(runId)
                 .filter(plan -> plan.approvedBy() != null)
                 .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
         T surveyed = PlanBody.plan(kept.body(), type);
-        Object hash = runtime.getObject().getVariable(rootId, "planHash");
+        Object hash = runtime.getObject().getVariable(runId, "planHash");
         List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
         String actual = fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body()));
         if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
@@ -63,8 +63,8 @@ public final class ApprovedPlan {
     }
 
     /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */
-    public <T extends Surveyed> Optional<T> latest(String rootId, Class<T> type) {
-        return plans.of(rootId).map(kept -> PlanBody.plan(kept.body(), type));
+    public <T extends Surveyed> Optional<T> latest(String runId, Class<T> type) {
+        return plans.of(runId).map(kept -> PlanBody.plan(kept.body(), type));
     }
 
     /**
@@ -74,16 +74,16 @@ public final class ApprovedPlan {
      * @param survey the step that made the plan, recorded so that the survey can be repeated
      * @param view the stack's part of the plan, uncut
      */
-    public ShownPlan keep(String rootId, Surveyed plan, PlanSurvey survey, PlanView view) {
-        DrawnPlan own = drawn.of(rootId, act -> act);
+    public ShownPlan keep(String runId, Surveyed plan, PlanSurvey survey, PlanView view) {
+        DrawnPlan own = drawn.of(runId, act -> act);
         PlanView whole = DrawnPlanView.addTo(view, own);
         String viewDigest = new Canonical(Json.write(whole)).sha256();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
         StoredView stored = StoredView.of(whole, hash);
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
-        plans.keep(rootId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);
-        return new ShownPlan(hash, stored.forForm(rootId));
+        plans.keep(runId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);
+        return new ShownPlan(hash, stored.forForm(runId));
     }
 
     /** Plans of earlier releases have no digest of their view. */

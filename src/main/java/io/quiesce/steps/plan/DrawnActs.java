@@ -9,10 +9,10 @@ import java.util.function.UnaryOperator;
 public interface DrawnActs {
 
     /** Lists the steps of the diagram, each transformed by {@code given} first. */
-    DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given);
+    DrawnPlan of(String runId, UnaryOperator<DrawnAct> given);
 
     /** Returns the rows alone. They need not have their status or their marks. */
-    default List<DrawnRow> rowsOf(String rootId, UnaryOperator<DrawnAct> given) {
-        return of(rootId, given).rows();
+    default List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAct> given) {
+        return of(runId, given).rows();
     }
 }

@@ -58,8 +58,8 @@ final class RenewOldPlan implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        StoredPlan plan = storedPlan(rootId);
+        String runId = assignment.runId();
+        StoredPlan plan = storedPlan(runId);
         // the plan is unapproved if the engine was killed between the second survey and the end of this step
         if (plan.approvedBy() != null && isFresh(plan)) {
             return Outcome.done();
@@ -70,24 +70,24 @@ final class RenewOldPlan implements Step {
         }
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         if (survey == null) {
-            transcript.note(rootId, "The plan is old. It was made by an earlier release, and is not surveyed again.");
+            transcript.note(runId, "The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
         return survey.run(assignment) instanceof Outcome.Done surveyed
-                ? renew(rootId, agreed.get(), survey, surveyed)
+                ? renew(runId, agreed.get(), survey, surveyed)
                 : Outcome.again(Duration.ZERO);
     }
 
-    private StoredPlan storedPlan(String rootId) {
-        return plans.of(rootId).orElseThrow(() -> new IllegalStateException("the run " + rootId + " has no plan"));
+    private StoredPlan storedPlan(String runId) {
+        return plans.of(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
     }
 
     private boolean isFresh(StoredPlan plan) {
         return Duration.between(plan.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
     }
 
-    private Outcome renew(String rootId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
-        WholePlan now = PlanBody.wholePlan(storedPlan(rootId).body(), survey.plan());
+    private Outcome renew(String runId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+        WholePlan now = PlanBody.wholePlan(storedPlan(runId).body(), survey.plan());
         WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
         // an earlier release listed less of the same diagram, which is no change of the plan
         boolean isOnlyLonger =
@@ -96,13 +96,13 @@ final class RenewOldPlan implements Step {
                 PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now);
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
-            plans.approve(rootId, agreed.by());
-            machines.approve(rootId);
+            plans.approve(runId, agreed.by());
+            machines.approve(runId);
         }
-        transcript.note(rootId, verdict);
+        transcript.note(runId, verdict);
         return changes.isEmpty()
                 ? surveyed
-                : Outcome.failed(failure(verdict), withChanges(rootId, now.cluster(), surveyed, agreed, changes));
+                : Outcome.failed(failure(verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
     }
 
     private String verdict(AgreedPlan agreed, int changes) {
@@ -120,12 +120,12 @@ final class RenewOldPlan implements Step {
 
     /** Stores the changes with the new plan, from where the next approval shows them. */
     private Outcome.Done withChanges(
-            String rootId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
-        StoredPlan plan = storedPlan(rootId);
+            String runId, String cluster, Outcome.Done surveyed, AgreedPlan agreed, List<PlanChange> changes) {
+        StoredPlan plan = storedPlan(runId);
         StoredView view = StoredView.in(plan.body()).orElseThrow().withChanges(agreed.by(), changes);
-        plans.keep(rootId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
+        plans.keep(runId, cluster, plan.hash(), view.addedTo(plan.body()), Objects.requireNonNull(plan.survey()));
         Map<String, Object> shown = new HashMap<>(surveyed.shown());
-        shown.put("planView", view.forForm(rootId));
+        shown.put("planView", view.forForm(runId));
         return new Outcome.Done(surveyed.variables(), shown);
     }
 }

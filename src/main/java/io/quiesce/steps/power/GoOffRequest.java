@@ -10,7 +10,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.hosts.PowerOff;
 import io.quiesce.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.steps.hosts.EngineHost;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Decisions;
@@ -30,15 +30,19 @@ import org.springframework.stereotype.Component;
 @Component
 public final class GoOffRequest {
 
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final Decisions decisions;
     private final EngineHost engineHost;
     private final FanOut fanOut;
 
     GoOffRequest(
-            StillThere stillThere, Transcript transcript, Decisions decisions, EngineHost engineHost, FanOut fanOut) {
-        this.stillThere = stillThere;
+            PresenceProbe presenceProbe,
+            Transcript transcript,
+            Decisions decisions,
+            EngineHost engineHost,
+            FanOut fanOut) {
+        this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.decisions = decisions;
         this.engineHost = engineHost;
@@ -56,7 +60,7 @@ public final class GoOffRequest {
     public Optional<Failure> send(Assignment assignment, String step, Map<Target, String> machineIds, String skipping) {
         PowerOff powerOff = new PowerOff(assignment.runner());
         Set<String> askedBefore =
-                transcript.powerOffRequests(assignment.rootId()).keySet();
+                transcript.powerOffRequests(assignment.runId()).keySet();
         Map<Target, String> refused = new TreeMap<>();
         Set<Target> silent = new TreeSet<>();
         fanOut.over(machineIds.keySet(), target -> ask(powerOff, target, machineIds.getOrDefault(target, "")))
@@ -68,11 +72,11 @@ public final class GoOffRequest {
                     }
                 });
         silent.removeIf(target -> askedBefore.contains(target.node()));
-        Unheard unheard = silent.isEmpty()
-                ? new Unheard(Map.of(), List.of())
-                : Unheard.of(
-                        stillThere.ask(silent, assignment.runner()),
-                        decisions.retriedUnclear(assignment.rootId(), assignment.workId()));
+        UnreachedNodes unheard = silent.isEmpty()
+                ? new UnreachedNodes(Map.of(), List.of())
+                : UnreachedNodes.of(
+                        presenceProbe.ask(silent, assignment.runner()),
+                        decisions.retriedUnclear(assignment.runId(), assignment.workId()));
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()

@@ -6,8 +6,8 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.hosts.Reboots;
-import io.quiesce.steps.hosts.StillThere;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
@@ -32,7 +32,7 @@ public final class PowerWait {
 
     private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
 
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
     private final Reboots reboots;
     private final DrainSettings settings;
@@ -40,13 +40,13 @@ public final class PowerWait {
     private final Clock clock;
 
     public PowerWait(
-            StillThere stillThere,
+            PresenceProbe presenceProbe,
             OwnControllers controllers,
             Reboots reboots,
             DrainSettings settings,
             Transcript transcript,
             Clock clock) {
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.reboots = reboots;
         this.settings = settings;
@@ -68,7 +68,7 @@ public final class PowerWait {
             if (sighting.isDown()) {
                 note(assignment, target, sighting);
                 wentOff.accept(target);
-                controllers.wentOff(assignment.rootId(), target, assignment.runner());
+                controllers.wentOff(assignment.runId(), target, assignment.runner());
             } else {
                 up.put(target, sighting);
             }
@@ -109,10 +109,10 @@ public final class PowerWait {
         Map<Target, String> silent = new TreeMap<>();
         probe(assignment, targets).forEach((target, sighting) -> {
             if (sighting.answers()) {
-                controllers.cameUp(assignment.rootId(), target, assignment.runner());
+                controllers.cameUp(assignment.runId(), target, assignment.runner());
                 reboots.cameUp(assignment, target);
             } else {
-                reboots.awaitBoot(assignment.rootId(), target.node());
+                reboots.awaitBoot(assignment.runId(), target.node());
                 silent.put(target, sighting.silence());
             }
         });
@@ -120,12 +120,12 @@ public final class PowerWait {
     }
 
     private Map<Target, Sighting> probe(Assignment assignment, List<Target> targets) {
-        return targets.isEmpty() ? Map.of() : stillThere.ask(targets, assignment.runner());
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, assignment.runner());
     }
 
     /** Notes how the answer of the BMC was read. The probe has its own line in the transcript. */
     private void note(Assignment assignment, Target target, Sighting sighting) {
-        sighting.bothSides().ifPresent(text -> transcript.note(assignment.rootId(), target.node() + ": " + text));
+        sighting.bothSides().ifPresent(text -> transcript.note(assignment.runId(), target.node() + ": " + text));
     }
 
     public static Duration pauseUntilOff(Duration waited) {

@@ -66,8 +66,8 @@ public final class ShutDownHosts implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId()); // throws unless the plan is approved
-        Set<String> off = records.off(assignment.rootId());
+        plans.of(assignment.runId()); // throws unless the plan is approved
+        Set<String> off = records.off(assignment.runId());
         List<Target> going = nodes.withoutSkipped(assignment, PHASE).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
@@ -83,14 +83,14 @@ public final class ShutDownHosts implements Step {
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
         }
         plans.require(assignment, SharedSteps.SHUT_DOWN_HOSTS);
-        controllers.beforeChange(assignment.rootId(), going, assignment.runner());
-        return request.send(assignment, name(), machineIds(assignment.rootId(), going), SKIPPING)
+        controllers.beforeChange(assignment.runId(), going, assignment.runner());
+        return request.send(assignment, name(), machineIds(assignment.runId(), going), SKIPPING)
                 .map(Outcome::disturbed)
                 .orElseGet(Outcome::done);
     }
 
-    private Map<Target, String> machineIds(String rootId, List<Target> targets) {
-        Map<String, NodeMachine> approved = machines.of(rootId);
+    private Map<Target, String> machineIds(String runId, List<Target> targets) {
+        Map<String, NodeMachine> approved = machines.of(runId);
         Map<Target, String> ids = new TreeMap<>();
         for (Target target : targets) {
             NodeMachine machine = approved.get(target.node());

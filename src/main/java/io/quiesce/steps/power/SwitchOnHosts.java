@@ -48,18 +48,18 @@ final class SwitchOnHosts implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        plans.of(assignment.rootId()); // throws unless the plan is approved
+        plans.of(assignment.runId()); // throws unless the plan is approved
         List<Target> chosen = nodes.withoutSkipped(assignment, PHASE);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
         plans.require(assignment, SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
-        chosen.forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
+        chosen.forEach(target -> records.mayComeUp(assignment.runId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
         request.send(assignment, chosen).forEach((target, asked) -> {
             if (!asked.remark().isEmpty()) {
-                transcript.note(assignment.rootId(), target.node() + ": " + asked.remark());
+                transcript.note(assignment.runId(), target.node() + ": " + asked.remark());
             }
             if (!asked.underWay()) {
                 byHand.put(target, asked.remark() + ". Switch it on, and retry");

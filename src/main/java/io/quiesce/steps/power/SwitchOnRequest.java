@@ -10,8 +10,8 @@ import io.quiesce.inventory.Node;
 import io.quiesce.power.Power;
 import io.quiesce.power.Switched;
 import io.quiesce.steps.hosts.OwnControllers;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.hosts.Reboots;
-import io.quiesce.steps.hosts.StillThere;
 import io.quiesce.steps.support.Sighting;
 import java.util.Collection;
 import java.util.List;
@@ -25,15 +25,19 @@ import org.springframework.stereotype.Component;
 public final class SwitchOnRequest {
 
     private final Inventory inventory;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
     private final FanOut fanOut;
     private final Reboots reboots;
 
     SwitchOnRequest(
-            Inventory inventory, StillThere stillThere, OwnControllers controllers, FanOut fanOut, Reboots reboots) {
+            Inventory inventory,
+            PresenceProbe presenceProbe,
+            OwnControllers controllers,
+            FanOut fanOut,
+            Reboots reboots) {
         this.inventory = inventory;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.fanOut = fanOut;
         this.reboots = reboots;
@@ -54,17 +58,17 @@ public final class SwitchOnRequest {
             return progress;
         }
         CommandRunner runner = assignment.runner();
-        Map<Target, Sighting> sightings = stillThere.ask(targets, runner);
+        Map<Target, Sighting> sightings = presenceProbe.ask(targets, runner);
         sightings.forEach((target, sighting) -> {
             if (!sighting.answers()) {
-                reboots.awaitBoot(assignment.rootId(), target.node());
+                reboots.awaitBoot(assignment.runId(), target.node());
             }
         });
         List<Target> off = sightings.entrySet().stream()
                 .filter(entry -> entry.getValue().isProvedOff())
                 .map(Map.Entry::getKey)
                 .toList();
-        controllers.beforeChange(assignment.rootId(), off, runner);
+        controllers.beforeChange(assignment.runId(), off, runner);
         Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
         byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =

@@ -53,7 +53,7 @@ final class WaitUntilHostsAnswer implements Step {
         Map<Target, String> silent = power.notUpYet(assignment, chosen);
         chosen.stream()
                 .filter(target -> !silent.containsKey(target))
-                .forEach(target -> records.mayComeUp(assignment.rootId(), target.node()));
+                .forEach(target -> records.mayComeUp(assignment.runId(), target.node()));
         if (silent.isEmpty()) {
             return done;
         }

@@ -38,11 +38,11 @@ final class WaitUntilHostsAreOff implements Step {
         List<Target> left = nodes.withoutSkipped(assignment, ShutDownHosts.PHASE);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", left.size() < nodes.of(assignment).size()));
-        Set<String> off = records.off(assignment.rootId());
+        Set<String> off = records.off(assignment.runId());
         List<Target> waitedFor =
                 left.stream().filter(target -> !off.contains(target.node())).toList();
         return power.untilOff(
-                        assignment, name(), waitedFor, target -> records.wentOff(assignment.rootId(), target.node()))
+                        assignment, name(), waitedFor, target -> records.wentOff(assignment.runId(), target.node()))
                 .orElse(done);
     }
 }

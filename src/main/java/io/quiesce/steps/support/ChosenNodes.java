@@ -46,7 +46,7 @@ public final class ChosenNodes {
      * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
      */
     public List<Target> of(Assignment assignment) {
-        return of(assignment, scope(assignment.rootId()));
+        return of(assignment, scope(assignment.runId()));
     }
 
     public List<Target> of(Assignment assignment, RunScope scope) {
@@ -61,14 +61,14 @@ public final class ChosenNodes {
 
     /** Like {@link #of}, but also omits the nodes that a person skipped at the given step beans. */
     public List<Target> withoutSkipped(Assignment assignment, Set<String> steps) {
-        Set<String> without = decisions.skipped(assignment.rootId(), steps);
+        Set<String> without = decisions.skipped(assignment.runId(), steps);
         return of(assignment).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();
     }
 
-    public RunScope scope(String rootId) {
-        Lease lease = leases.ofRun(rootId);
+    public RunScope scope(String runId) {
+        Lease lease = leases.ofRun(runId);
         return new RunScope(lease, inventory.require(lease.cluster()));
     }
 }

@@ -30,8 +30,8 @@ public final class CommandInputs implements InputCheck {
     /** The values that never come from the inventory. */
     private static final Set<String> OF_PEOPLE = Set.of("reason", "person");
 
-    private static final Duration LONGEST_READ = Duration.ofMinutes(10);
-    private static final Duration LONGEST_ACT = Duration.ofDays(7);
+    private static final Duration MAX_READ = Duration.ofMinutes(10);
+    private static final Duration MAX_ACT = Duration.ofDays(7);
 
     @Override
     public Optional<String> refusal(Map<String, String> fixed) {
@@ -68,7 +68,7 @@ public final class CommandInputs implements InputCheck {
         } catch (DateTimeParseException e) {
             return Optional.of("'within' is '%s', expected a duration such as PT1M".formatted(text));
         }
-        Duration longest = acts ? LONGEST_ACT : LONGEST_READ;
+        Duration longest = acts ? MAX_ACT : MAX_READ;
         if (within.isNegative() || within.isZero() || within.compareTo(longest) > 0) {
             return Optional.of("'within' is %s, expected more than nothing and %s at the most%s"
                     .formatted(within, longest, acts ? "" : ", which is the most for a read"));

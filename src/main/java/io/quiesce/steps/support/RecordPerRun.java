@@ -23,13 +23,13 @@ public final class RecordPerRun<T> {
         this.type = type;
     }
 
-    public T of(String rootId) {
-        return rows.of(kind, rootId).map(this::read).orElse(empty);
+    public T of(String runId) {
+        return rows.of(kind, runId).map(this::read).orElse(empty);
     }
 
-    public void change(String rootId, UnaryOperator<T> change) {
-        String cluster = leases.ofRun(rootId).cluster();
-        rows.change(kind, rootId, cluster, Json.write(empty), body -> Json.write(change.apply(read(body))));
+    public void change(String runId, UnaryOperator<T> change) {
+        String cluster = leases.ofRun(runId).cluster();
+        rows.change(kind, runId, cluster, Json.write(empty), body -> Json.write(change.apply(read(body))));
     }
 
     public T read(String body) {

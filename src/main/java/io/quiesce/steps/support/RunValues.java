@@ -40,58 +40,58 @@ public final class RunValues {
     public Map<String, List<String>> of(RunScope scope) {
         Lease lease = scope.lease();
         Map<String, List<String>> values = new HashMap<>(scope.cluster().facts());
-        values.putAll(records.of(lease.rootId()).values());
+        values.putAll(records.of(lease.runId()).values());
         lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
         values.put("cluster", List.of(lease.cluster()));
         values.put("reason", List.of(lease.reason()));
         values.put("person", List.of(lease.person()));
-        values.put("run", List.of(lease.rootId()));
+        values.put("run", List.of(lease.runId()));
         return values;
     }
 
     /** Stores a host's answer, replacing any earlier answer of that name. */
-    public void keep(String rootId, String name, List<String> values) {
-        records.change(rootId, record -> record.with(Map.of(name, values)));
+    public void keep(String runId, String name, List<String> values) {
+        records.change(runId, record -> record.with(Map.of(name, values)));
     }
 
     /** Returns empty until the piece of work has stored some progress. */
     public Optional<CommandProgress> progress(Assignment assignment) {
-        return Optional.ofNullable(records.of(assignment.rootId()).visits().get(assignment.workId()));
+        return Optional.ofNullable(records.of(assignment.runId()).visits().get(assignment.workId()));
     }
 
-    public Optional<FailedTry> failedTry(String rootId, String key) {
-        return Optional.ofNullable(records.of(rootId).failedTries().get(key));
+    public Optional<FailedTry> failedTry(String runId, String key) {
+        return Optional.ofNullable(records.of(runId).failedTries().get(key));
     }
 
     /** Stores how a change failed, or forgets it if {@code failed} is empty. */
-    public void keepFailedTry(String rootId, String key, Optional<FailedTry> failed) {
-        if (!failed.equals(failedTry(rootId, key))) {
-            records.change(rootId, record -> record.withFailedTry(key, failed));
+    public void keepFailedTry(String runId, String key, Optional<FailedTry> failed) {
+        if (!failed.equals(failedTry(runId, key))) {
+            records.change(runId, record -> record.withFailedTry(key, failed));
         }
     }
 
     public void keep(Assignment assignment, CommandProgress progress) {
-        records.change(assignment.rootId(), record -> record.at(assignment.workId(), progress));
+        records.change(assignment.runId(), record -> record.at(assignment.workId(), progress));
     }
 
     /** The nodes that went off as the run had asked them to. */
-    public Set<String> off(String rootId) {
-        return records.of(rootId).off();
+    public Set<String> off(String runId) {
+        return records.of(runId).off();
     }
 
-    public void wentOff(String rootId, String node) {
-        records.change(rootId, record -> record.withOff(node));
+    public void wentOff(String runId, String node) {
+        records.change(runId, record -> record.withOff(node));
     }
 
     /** Stops treating the node as off, so that a later shutdown asks it again. */
-    public void mayComeUp(String rootId, String node) {
-        if (off(rootId).contains(node)) {
-            records.change(rootId, record -> record.withUp(node));
+    public void mayComeUp(String runId, String node) {
+        if (off(runId).contains(node)) {
+            records.change(runId, record -> record.withUp(node));
         }
     }
 
-    public void halted(String rootId, HaltedApplication application) {
-        records.change(rootId, record -> record.withHalted(application));
+    public void halted(String runId, HaltedApplication application) {
+        records.change(runId, record -> record.withHalted(application));
     }
 
     /** The applications that runs on a cluster have halted, and that none has started again since. */
@@ -101,19 +101,19 @@ public final class RunValues {
                 .toList());
     }
 
-    public void started(String rootId, List<HaltedApplication> applications) {
+    public void started(String runId, List<HaltedApplication> applications) {
         if (!applications.isEmpty()) {
-            records.change(rootId, record -> record.withStarted(applications));
+            records.change(runId, record -> record.withStarted(applications));
         }
     }
 
     /** Stores the editor's extra fields of the start form, except the empty ones. */
-    public void keepStart(String rootId, Map<String, @Nullable Object> fields) {
+    public void keepStart(String runId, Map<String, @Nullable Object> fields) {
         Map<String, List<String>> values = new HashMap<>();
         fields.forEach((name, value) -> values.put(name, texts(value)));
         values.values().removeIf(List::isEmpty);
         if (!values.isEmpty()) {
-            records.change(rootId, record -> record.with(values));
+            records.change(runId, record -> record.with(values));
         }
     }
 

@@ -27,7 +27,7 @@ public interface StackSupport {
     Map<String, Map<String, StartSetting>> runbooks();
 
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
-    default Set<String> stopped(String rootId) {
+    default Set<String> stopped(String runId) {
         return Set.of();
     }
 
@@ -48,17 +48,17 @@ public interface StackSupport {
      * Returns why the run is past its point of no return, as the start of a sentence; empty if it is not. Past that
      * point, the clean-up of a deleted run ends none of its processes.
      */
-    default Optional<String> noWayBack(String rootId) {
+    default Optional<String> noWayBack(String runId) {
         return Optional.empty();
     }
 
     /** Describes in one sentence what the run took from a node and did not put back. */
-    default Optional<String> notPutBack(String rootId) {
+    default Optional<String> notPutBack(String runId) {
         return Optional.empty();
     }
 
     /** Returns the debts of a finished run from stored records, without asking any host. */
-    default List<Debt> owed(String rootId) {
+    default List<Debt> owed(String runId) {
         return List.of();
     }
 

@@ -1,11 +1,11 @@
 package io.quiesce.steps.support;
 
-import io.quiesce.runbooks.refusals.ForWhoeverAsked;
+import io.quiesce.runbooks.refusals.Refusal;
 import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 
 /** Thrown to refuse the start of a run. Nothing is left behind; the message says what was expected. */
-public final class StartRefused extends ProcessEngineException implements ForWhoeverAsked {
+public final class StartRefused extends ProcessEngineException implements Refusal {
 
     private static final long serialVersionUID = 1L;
 

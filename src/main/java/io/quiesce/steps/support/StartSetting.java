@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> check) {
 
-    private static final Duration LONGEST_DRAIN_LIMIT = Duration.ofDays(7);
+    private static final Duration MAX_DRAIN_LIMIT = Duration.ofDays(7);
 
     /** How long a drain may take before a person is asked. */
     public static final StartSetting DRAIN_LIMIT = new StartSetting("PT30M", StartSetting::drainLimit);
@@ -43,9 +43,9 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
                 .orElseThrow(() -> new StartRefused(
                         "The time limit (drainLimit) is '%s', expected a time such as 30 minutes, 2h or 1:30."
                                 .formatted(value)));
-        if (limit.isNegative() || limit.isZero() || limit.compareTo(LONGEST_DRAIN_LIMIT) > 0) {
+        if (limit.isNegative() || limit.isZero() || limit.compareTo(MAX_DRAIN_LIMIT) > 0) {
             throw new StartRefused("The time limit (drainLimit) is '%s', expected 1 second to %d days."
-                    .formatted(value, LONGEST_DRAIN_LIMIT.toDays()));
+                    .formatted(value, MAX_DRAIN_LIMIT.toDays()));
         }
         return limit.toString();
     }

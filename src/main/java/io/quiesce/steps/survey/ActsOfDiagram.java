@@ -40,10 +40,10 @@ final class ActsOfDiagram implements DrawnActs {
     }
 
     @Override
-    public DrawnPlan of(String rootId, UnaryOperator<DrawnAct> given) {
-        RunScope scope = nodes.scope(rootId);
+    public DrawnPlan of(String runId, UnaryOperator<DrawnAct> given) {
+        RunScope scope = nodes.scope(runId);
         Map<String, List<String>> known = values.of(scope);
-        DrawnRunbook runbook = diagrams.of(rootId).runbook();
+        DrawnRunbook runbook = diagrams.of(runId).runbook();
         List<DrawnAct> acts = runbook.outline().acts().stream().map(given).toList();
         DrawnPlan plan = DrawnPlanner.plan(acts, scope, known);
         List<DrawnRow> shipped =
@@ -55,7 +55,7 @@ final class ActsOfDiagram implements DrawnActs {
                 findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
             }
         }
-        List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(rootId));
+        List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(runId));
         return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings);
     }
 
@@ -68,9 +68,9 @@ final class ActsOfDiagram implements DrawnActs {
     }
 
     @Override
-    public List<DrawnRow> rowsOf(String rootId, UnaryOperator<DrawnAct> given) {
-        RunScope scope = nodes.scope(rootId);
-        List<DrawnAct> acts = diagrams.of(rootId).acts().stream().map(given).toList();
+    public List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAct> given) {
+        RunScope scope = nodes.scope(runId);
+        List<DrawnAct> acts = diagrams.of(runId).acts().stream().map(given).toList();
         return DrawnPlanner.plan(acts, scope, values.of(scope)).rows();
     }
 }

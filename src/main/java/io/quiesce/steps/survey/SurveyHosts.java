@@ -59,14 +59,14 @@ final class SurveyHosts implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        RunScope scope = nodes.scope(rootId);
-        Drawn drawn = diagrams.of(rootId);
+        String runId = assignment.runId();
+        RunScope scope = nodes.scope(runId);
+        Drawn drawn = diagrams.of(runId);
         boolean mayBeOff = mayBeOff(assignment);
         List<Finding> findings = hosts.ofAllNodes(assignment, mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
-        ShownPlan shown = plans.keep(rootId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
+        ShownPlan shown = plans.keep(runId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -76,7 +76,7 @@ final class SurveyHosts implements PlanSurvey {
         if (off != null) {
             return off.equals("yes");
         }
-        return plans.latest(assignment.rootId(), SurveyedDiagram.class)
+        return plans.latest(assignment.runId(), SurveyedDiagram.class)
                 .map(SurveyedDiagram::mayBeOff)
                 .orElse(false);
     }

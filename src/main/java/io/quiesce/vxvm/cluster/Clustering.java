@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * Makes a node leave or join CVM, and transfers the master role. Each command is started once and runs detached. The
- * caller checks the result with {@code MemberLook}, on the node and on the other members.
+ * caller checks the result with {@code MemberProbe}, on the node and on the other members.
  *
  * <p>The methods throw {@link IllegalArgumentException} for an invalid name, or an actor other than VCS or NONE.
  */

@@ -13,7 +13,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * One node's view of itself and the cluster. {@code MemberLook} reads it with one command.
+ * One node's view of itself and the cluster. {@code MemberProbe} reads it with one command.
  *
  * @param node the node's name in the inventory
  * @param host the node's host name, as CVM and VCS know it

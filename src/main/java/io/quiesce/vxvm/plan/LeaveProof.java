@@ -76,9 +76,10 @@ public final class LeaveProof {
 
     private LeaveVerdict ofSilentNode(String why) {
         String silence = "The node does not answer: " + why;
-        Optional<String> stillThere = countingClause().or(this::leavingClause).or(() -> cvmRunsClause(witnesses.fit()));
-        if (stillThere.isPresent()) {
-            return new NotLeft(silence + "; " + stillThere.get());
+        Optional<String> presenceProbe =
+                countingClause().or(this::leavingClause).or(() -> cvmRunsClause(witnesses.fit()));
+        if (presenceProbe.isPresent()) {
+            return new NotLeft(silence + "; " + presenceProbe.get());
         }
         if (!hasEnoughWitnesses()) {
             return ofTooFewWitnesses(silence);

@@ -33,7 +33,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Builds a {@link Member} from the output of {@link MemberLook}. Disk groups, volumes and tasks are read only if
+ * Builds a {@link Member} from the output of {@link MemberProbe}. Disk groups, volumes and tasks are read only if
  * vxconfigd is enabled, see {@link ClusterMode#configd}. Otherwise their empty lists mean "unknown", not "none".
  */
 final class MemberAnswers {

@@ -90,7 +90,7 @@ public final class OpenVolumes {
      *
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */
-    public Reading<Openness> look(Target target) {
+    public Reading<Openness> read(Target target) {
         CommandResult result = runner.run(target, Command.read("open-volumes", PROBES.text(), DEADLINE));
         return Reading.of(result, OpenVolumes::openness);
     }

@@ -42,7 +42,7 @@ public final class RecoveredBlocks {
      *
      * @throws io.quiesce.command.Unreadable if an answer has a form that is not known
      */
-    public Reading<Map<String, Long>> look(Target target) {
+    public Reading<Map<String, Long>> read(Target target) {
         CommandResult result = runner.run(target, Command.read("recovered-blocks", PROBES.text(), DEADLINE));
         return Reading.of(result, RecoveredBlocks::blocks);
     }

@@ -67,7 +67,7 @@ public final class VxvmSupport implements StackSupport {
         if (!inventory.getObject().require(cluster).stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        LeaveRecord record = records.getObject().of(assignment.rootId());
+        LeaveRecord record = records.getObject().of(assignment.runId());
         Map<Target, String> members = new TreeMap<>();
         going.stream()
                 .filter(target ->
@@ -80,8 +80,8 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public Optional<String> noWayBack(String rootId) {
-        LeaveRecord record = records.getObject().of(rootId);
+    public Optional<String> noWayBack(String runId) {
+        LeaveRecord record = records.getObject().of(runId);
         return record.isPastReturn()
                 ? Optional.of(record.node() + " had been asked to leave the cluster, and may be leaving still")
                 : Optional.empty();
@@ -89,8 +89,8 @@ public final class VxvmSupport implements StackSupport {
 
     /** The run owes nothing once the node was asked to leave. Restoring the node is then the job of the rejoin. */
     @Override
-    public List<Debt> owed(String rootId) {
-        LeaveRecord record = records.getObject().of(rootId);
+    public List<Debt> owed(String runId) {
+        LeaveRecord record = records.getObject().of(runId);
         return record.leave() != LeaveProgress.NOT_ASKED
                 ? List.of()
                 : Debt.of(DebtKind.TAKEN, ListWhatWasTaken.names(record)).stream()
@@ -98,8 +98,8 @@ public final class VxvmSupport implements StackSupport {
     }
 
     @Override
-    public Optional<String> notPutBack(String rootId) {
-        LeaveRecord record = records.getObject().of(rootId);
+    public Optional<String> notPutBack(String runId) {
+        LeaveRecord record = records.getObject().of(runId);
         return ListWhatWasTaken.rows(record).isEmpty()
                 ? Optional.empty()
                 : Optional.of("Nothing was put back of what was taken from %s: %s"

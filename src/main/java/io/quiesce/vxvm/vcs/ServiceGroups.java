@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * Asks VCS to start, stop or move service groups. Each command is started once. {@code hagrp} returns as soon as VCS
- * accepts the request, so the caller checks the result with {@code MemberLook}.
+ * accepts the request, so the caller checks the result with {@code MemberProbe}.
  *
  * <p>Each method throws {@link IllegalArgumentException} for an invalid group or system name.
  */

@@ -15,6 +15,6 @@ public record Holder(HolderKind kind, String name) {
     }
 
     public String description() {
-        return kind == HolderKind.UNKNOWN ? kind.word() : kind.word() + " " + name;
+        return kind == HolderKind.UNKNOWN ? kind.label() : kind.label() + " " + name;
     }
 }

@@ -12,14 +12,14 @@ public enum HolderKind {
     /** The volume is open, but no holder was found: the opener is in the kernel. Waiting does not help. */
     UNKNOWN("kernel opener unknown");
 
-    private final String word;
+    private final String label;
 
     HolderKind(String word) {
-        this.word = word;
+        this.label = word;
     }
 
     /** Returns the name shown to the operator. */
-    public String word() {
-        return word;
+    public String label() {
+        return label;
     }
 }

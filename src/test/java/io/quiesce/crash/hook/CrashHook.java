@@ -64,8 +64,8 @@ public class CrashHook {
     }
 
     /** Returns the start of the run's command ids, up to the dot. */
-    private static String runKey(String rootId) {
-        return Sha256.of(rootId).substring(0, 10);
+    private static String runKey(String runId) {
+        return Sha256.of(runId).substring(0, 10);
     }
 
     private static String text(ObjectProvider<DataSource> database, String sql, Object... values) {
@@ -77,8 +77,8 @@ public class CrashHook {
                 .orElse("none");
     }
 
-    private static String runbook(ObjectProvider<DataSource> database, String rootId) {
-        return text(database, "select PROC_DEF_KEY_ from ACT_HI_PROCINST where ID_ = ?", rootId);
+    private static String runbook(ObjectProvider<DataSource> database, String runId) {
+        return text(database, "select PROC_DEF_KEY_ from ACT_HI_PROCINST where ID_ = ?", runId);
     }
 
     /** Stops the engine from freeing jobs and work that it or a dead engine held, to prove that tests notice. */
@@ -104,13 +104,13 @@ public class CrashHook {
     private record WatchedStep(Step step, Reaper reaper, ObjectProvider<DataSource> database) implements Step {
         @Override
         public Outcome run(Assignment assignment) {
-            String run = runKey(assignment.rootId());
+            String run = runKey(assignment.runId());
             String process = text(
                     database,
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
-                    assignment.rootId(),
+                    assignment.runId(),
                     assignment.step());
-            String name = runbook(database, assignment.rootId()) + "/" + process + "/" + assignment.step();
+            String name = runbook(database, assignment.runId()) + "/" + process + "/" + assignment.step();
             reaper.begins(run, name);
             Outcome outcome = step.run(assignment);
             // a step that will be polled again has not ended

@@ -56,7 +56,7 @@ class DeletionIT extends EngineWithToldSteps {
 
     @AfterEach
     void giveTheClusterBack() {
-        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.rootId()));
+        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.runId()));
     }
 
     @Test

@@ -203,7 +203,7 @@ class TakeOverIT extends EngineWithToldSteps {
     void aStepSendsNoCommandAfterAnotherEngineTookItOver() {
         nodes.when("touch too late").prints("");
         String run = start("too late", assignment -> {
-            set(assignment.rootId(), OF_LIVING_ENGINE);
+            set(assignment.runId(), OF_LIVING_ENGINE);
             assignment.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
@@ -231,7 +231,7 @@ class TakeOverIT extends EngineWithToldSteps {
                 entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
         String run = start("writes too late", assignment -> {
-            stale = assignment.rootId();
+            stale = assignment.runId();
             set(stale, OF_LIVING_ENGINE);
             writes.forEach((table, write) -> refused.put(table, outcome(write)));
             transcript.note(stale, "the end of the step");
@@ -252,11 +252,11 @@ class TakeOverIT extends EngineWithToldSteps {
     void aTakeOverDuringAWriteRollsTheWriteBack() {
         AtomicReference<String> outcome = new AtomicReference<>("");
         String run = start("stands still", assignment -> {
-            String rootId = assignment.rootId();
-            memos.change(MemoKind.SHUTDOWN, rootId, "test-ovs", "", before -> "what was true");
-            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, rootId, "test-ovs", "", before -> {
+            String runId = assignment.runId();
+            memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> "what was true");
+            outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
-                CompletableFuture.runAsync(() -> set(rootId, OF_LIVING_ENGINE)).join();
+                CompletableFuture.runAsync(() -> set(runId, OF_LIVING_ENGINE)).join();
                 return "what a stale engine believes";
             })));
             return Outcome.done();
@@ -274,11 +274,11 @@ class TakeOverIT extends EngineWithToldSteps {
     void anApprovalOfAnEngineThatWasGivenUpIsNoneOfItsSuccessorsPlan() {
         AtomicReference<String> outcome = new AtomicReference<>("");
         String run = start("approves too late", assignment -> {
-            String rootId = assignment.rootId();
-            set(rootId, OF_LIVING_ENGINE);
-            CompletableFuture.runAsync(() -> plans.keep(rootId, "test-ovs", "new", "what has changed", "survey"))
+            String runId = assignment.runId();
+            set(runId, OF_LIVING_ENGINE);
+            CompletableFuture.runAsync(() -> plans.keep(runId, "test-ovs", "new", "what has changed", "survey"))
                     .join();
-            outcome.set(outcome(() -> plans.approve(rootId, "who agreed to the old plan")));
+            outcome.set(outcome(() -> plans.approve(runId, "who agreed to the old plan")));
             return Outcome.done();
         });
         await().atMost(PATIENCE).until(() -> !outcome.get().isEmpty());
@@ -310,7 +310,7 @@ class TakeOverIT extends EngineWithToldSteps {
             Outcome outcome = hang.run(assignment);
             // an interrupted thread gets no connection
             Thread.interrupted();
-            transcript.note(assignment.rootId(), "this was done before it was cancelled");
+            transcript.note(assignment.runId(), "this was done before it was cancelled");
             return outcome;
         });
         hang.awaitBegun(1);

@@ -6,7 +6,7 @@ import io.quiesce.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.vxvm.cluster.CfsNode;
 import io.quiesce.vxvm.cluster.CfsStatus;
-import io.quiesce.vxvm.probes.MemberLook;
+import io.quiesce.vxvm.probes.MemberProbe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +50,8 @@ class CfsTest {
     }
 
     private Optional<CfsStatus> cfs(String node) {
-        return new MemberLook(lab.runner())
-                .look(new Target("vx-lab", node))
+        return new MemberProbe(lab.runner())
+                .read(new Target("vx-lab", node))
                 .orElseThrow()
                 .cfs();
     }

@@ -69,7 +69,7 @@ class NodeExaminerTest {
     }
 
     private NodeAnswers look() {
-        return new NodeExaminer(host, Clock.systemUTC()).look(M1, POOLS);
+        return new NodeExaminer(host, Clock.systemUTC()).probe(M1, POOLS);
     }
 
     private NodeBasics basics() {
@@ -178,7 +178,7 @@ class NodeExaminerTest {
         CommandResult refused = new CommandResult.NotStarted(CommandResult.Reason.REFUSED, "connection refused");
         ScriptedRunner runner = ScriptedRunner.answering(refused);
 
-        NodeAnswers answers = new NodeExaminer(runner, Clock.systemUTC()).look(M1, POOLS);
+        NodeAnswers answers = new NodeExaminer(runner, Clock.systemUTC()).probe(M1, POOLS);
 
         assertThat(answers.basics()).isEqualTo(new Reading.NotRead<>("nothing was sent: connection refused", refused));
         assertThat(answers.rabbit()).isEmpty();
@@ -205,7 +205,7 @@ class NodeExaminerTest {
         };
 
         NodeFacts facts = new NodeExaminer(hung, Clock.systemUTC())
-                .look(M1, POOLS)
+                .probe(M1, POOLS)
                 .facts()
                 .orElseThrow();
 
@@ -226,7 +226,7 @@ class NodeExaminerTest {
     @Test
     void onlyReads() {
         List<Command> sent = new ArrayList<>();
-        new NodeExaminer(new CommandRecorder(host, sent), Clock.systemUTC()).look(M1, POOLS);
+        new NodeExaminer(new CommandRecorder(host, sent), Clock.systemUTC()).probe(M1, POOLS);
 
         assertThat(sent)
                 .extracting(Command::id)

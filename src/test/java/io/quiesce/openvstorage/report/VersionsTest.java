@@ -31,7 +31,7 @@ class VersionsTest {
     }
 
     private InstalledSoftware look() {
-        return answerOf(new Versions(host).look(new Target("ovs", "m1")));
+        return answerOf(new Versions(host).read(new Target("ovs", "m1")));
     }
 
     @Test

@@ -9,8 +9,8 @@ import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.DeploymentRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 
 class DeploymentCheckTest {
 
-    private static final Breach STEP =
-            new Breach("x.bpmn", "Task_X", Rule.UNKNOWN_STEP, "There is no step named 'x'.", "Apply a template.");
-    private static final Breach FORM =
-            new Breach("y.form", "Field_Y", Rule.FIELD_NOT_SHOWN, "Not shown.", "Use another.");
+    private static final Violation STEP =
+            new Violation("x.bpmn", "Task_X", Rule.UNKNOWN_STEP, "There is no step named 'x'.", "Apply a template.");
+    private static final Violation FORM =
+            new Violation("y.form", "Field_Y", Rule.FIELD_NOT_SHOWN, "Not shown.", "Use another.");
 
     private static final ShippedFiles SHIPPED = new ShippedFiles(Path.of("processes"), Path.of("forms"));
 

@@ -12,8 +12,8 @@ import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -74,8 +74,8 @@ class RefusedDiagramIT {
         Map<String, String> broken = Shipped.swapped(misspelled, DIAGRAM, " camunda:historyTimeToLive=\"P180D\"", "");
 
         assertThatThrownBy(() -> deployment(broken).deploy())
-                .isInstanceOfSatisfying(DeploymentRefused.class, refused -> assertThat(refused.breaches())
-                        .extracting(Breach::rule)
+                .isInstanceOfSatisfying(DeploymentRefused.class, refused -> assertThat(refused.violations())
+                        .extracting(Violation::rule)
                         .containsExactlyInAnyOrder(Rule.UNKNOWN_STEP, Rule.HISTORY_TIME_TO_LIVE))
                 .hasMessageStartingWith(
                         "The deployment is refused, and what is deployed stays as it is. 2 things are wrong:")

@@ -176,11 +176,11 @@ class WatchedFolderIT {
         WatchedFolder look = started();
 
         write(folder, "x.bpmn", "<bpmn");
-        look.look();
+        look.poll();
         write(folder, "x.bpmn", copy(ASSESS, id));
-        look.look();
+        look.poll();
         assertThat(latest(id)).isNull();
-        look.look();
+        look.poll();
 
         assertThat(latest(id)).isNotNull();
         assertThat(notDeployed.now()).isEmpty();
@@ -248,14 +248,14 @@ class WatchedFolderIT {
         WatchedFolder one = started();
         WatchedFolder other = started();
         write(folder, "x.bpmn", copy(ASSESS, id));
-        one.look();
-        other.look();
+        one.poll();
+        other.poll();
 
-        CompletableFuture.allOf(CompletableFuture.runAsync(one::look), CompletableFuture.runAsync(other::look))
+        CompletableFuture.allOf(CompletableFuture.runAsync(one::poll), CompletableFuture.runAsync(other::poll))
                 .join();
         // an engine that was told to retry later retries here
-        one.look();
-        other.look();
+        one.poll();
+        other.poll();
 
         assertThat(active(id).getVersion()).isOne();
         assertThat(notDeployed.now()).isEmpty();
@@ -330,8 +330,8 @@ class WatchedFolderIT {
 
     private static boolean deployed(RunbookDeployments by, Runbook runbook) {
         DeploymentOutcome outcome = by.deploy(Door.SHIPPED, runbook, runbook.resources());
-        assertThat(outcome).isInstanceOf(DeploymentOutcome.Settled.class);
-        return ((DeploymentOutcome.Settled) outcome).deployed();
+        assertThat(outcome).isInstanceOf(DeploymentOutcome.UpToDate.class);
+        return ((DeploymentOutcome.UpToDate) outcome).deployed();
     }
 
     /** Scans the folder as a starting engine does. */
@@ -346,7 +346,7 @@ class WatchedFolderIT {
     }
 
     private static void looks(WatchedFolder look, int times) {
-        Stream.generate(() -> look).limit(times).forEach(WatchedFolder::look);
+        Stream.generate(() -> look).limit(times).forEach(WatchedFolder::poll);
     }
 
     /** Deploys a diagram in place of that of a shipped runbook, by the Modeler's button. */

@@ -4,8 +4,8 @@ import static io.quiesce.runbooks.folder.Shipped.DIAGRAMS;
 import static io.quiesce.runbooks.folder.Shipped.FORMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +148,7 @@ class FolderRunbooksTest {
         return found().runbooks().stream()
                 .filter(one -> one.runbook().id().equals(runbook))
                 .flatMap(one -> Shipped.broken(one.runbook().resources()).stream())
-                .map(Breach::rule)
+                .map(Violation::rule)
                 .toList();
     }
 

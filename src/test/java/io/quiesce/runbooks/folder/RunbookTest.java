@@ -6,8 +6,8 @@ import static io.quiesce.runbooks.folder.Shipped.RUNBOOKS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -86,6 +86,6 @@ class RunbookTest {
     }
 
     private static Stream<Rule> brokenRules(Runbook runbook) {
-        return Shipped.broken(runbook.resources()).stream().map(Breach::rule);
+        return Shipped.broken(runbook.resources()).stream().map(Violation::rule);
     }
 }

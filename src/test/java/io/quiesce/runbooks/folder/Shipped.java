@@ -8,9 +8,9 @@ import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.RunbookRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ public final class Shipped {
     }
 
     /** Returns the breaches of the product's rules in a deployment. */
-    public static List<Breach> broken(Map<String, String> resources) {
+    public static List<Violation> broken(Map<String, String> resources) {
         return broken(submission(resources));
     }
 
@@ -108,8 +108,8 @@ public final class Shipped {
         return new Submission(files, Optional.empty());
     }
 
-    public static List<Breach> broken(Submission submission) {
-        return RULES.breaches(submission);
+    public static List<Violation> broken(Submission submission) {
+        return RULES.violations(submission);
     }
 
     /** Replaces a text that must occur exactly once in the file. */

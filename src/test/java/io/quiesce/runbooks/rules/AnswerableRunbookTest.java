@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -89,11 +89,11 @@ class AnswerableRunbookTest {
     }
 
     private static List<String> elements(Rule rule, Map<String, String> files) {
-        List<Breach> breaches = Shipped.broken(files);
-        assertThat(breaches).extracting(Breach::rule).doesNotContain(Rule.UNREADABLE_FILE);
-        return breaches.stream()
-                .filter(breach -> breach.rule() == rule)
-                .map(Breach::element)
+        List<Violation> violations = Shipped.broken(files);
+        assertThat(violations).extracting(Violation::rule).doesNotContain(Rule.UNREADABLE_FILE);
+        return violations.stream()
+                .filter(violation -> violation.rule() == rule)
+                .map(Violation::element)
                 .toList();
     }
 }

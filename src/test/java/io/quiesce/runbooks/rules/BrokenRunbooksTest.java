@@ -549,14 +549,14 @@ class BrokenRunbooksTest {
     void isRefusedByItsRuleAtItsElementAndByNoOther(Mutation mutation) {
         Map<String, String> broken = mutation.change().apply(runbook(mutation.runbook()));
 
-        assertThat(Shipped.broken(broken)).singleElement().satisfies(breach -> {
-            assertThat(breach.rule()).as(breach.problem()).isEqualTo(mutation.rule());
-            assertThat(breach.file()).isEqualTo(mutation.file());
+        assertThat(Shipped.broken(broken)).singleElement().satisfies(violation -> {
+            assertThat(violation.rule()).as(violation.problem()).isEqualTo(mutation.rule());
+            assertThat(violation.file()).isEqualTo(mutation.file());
             if (!mutation.file().endsWith(".form")) {
-                assertThat(breach.element()).isEqualTo(mutation.element());
+                assertThat(violation.element()).isEqualTo(mutation.element());
             }
-            assertThat(breach.problem()).endsWith(".");
-            assertThat(breach.remedy()).endsWith(".");
+            assertThat(violation.problem()).endsWith(".");
+            assertThat(violation.remedy()).endsWith(".");
         });
     }
 

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,12 +36,12 @@ class CallInputsTest {
                     wait-until  | node      | uptime                 | UNKNOWN_NODES | about a whole cluster
                     """)
     void aFaultIsRefusedAtTheCall(String phase, String nodes, String command, Rule rule, String problem) {
-        assertThat(breaches(phase, in("nodes", nodes) + in("command", command), ""))
+        assertThat(violations(phase, in("nodes", nodes) + in("command", command), ""))
                 .singleElement()
-                .satisfies(breach -> {
-                    assertThat(breach.element()).isEqualTo("Call");
-                    assertThat(breach.rule()).isEqualTo(rule);
-                    assertThat(breach.problem()).contains(problem);
+                .satisfies(violation -> {
+                    assertThat(violation.element()).isEqualTo("Call");
+                    assertThat(violation.rule()).isEqualTo(rule);
+                    assertThat(violation.problem()).contains(problem);
                 });
     }
 
@@ -50,8 +50,8 @@ class CallInputsTest {
         String mappings =
                 in("nodes", "all") + in("command", "uptime") + "<camunda:in source='reason' target='within'/>";
 
-        assertThat(breaches("run-command", mappings, ""))
-                .extracting(Breach::problem)
+        assertThat(violations("run-command", mappings, ""))
+                .extracting(Violation::problem)
                 .containsExactly(
                         "'within' is '${reason}', but in a call it must be a fixed text, not a variable or an expression.");
     }
@@ -60,7 +60,7 @@ class CallInputsTest {
     void theNodeIsKnownIfTheStartFormAsksForIt() {
         String mappings = in("nodes", "node") + in("command", "logger -- {{ticket}} $HOME");
 
-        assertThat(breaches("run-command", mappings, ", {'type': 'select', 'key': 'node'}"))
+        assertThat(violations("run-command", mappings, ", {'type': 'select', 'key': 'node'}"))
                 .isEmpty();
     }
 
@@ -72,12 +72,12 @@ class CallInputsTest {
         files.computeIfPresent(Xml.FILE, (name, text) -> text.replace(Xml.RUNBOOK, "open-vstorage-shutdown-test"));
 
         assertThat(Shipped.broken(files))
-                .filteredOn(breach -> breach.rule() == Rule.UNKNOWN_NODES)
-                .extracting(Breach::element)
+                .filteredOn(violation -> violation.rule() == Rule.UNKNOWN_NODES)
+                .extracting(Violation::element)
                 .containsExactly("Call");
     }
 
-    private static List<Breach> breaches(String phase, String mappings, String moreFields) {
+    private static List<Violation> violations(String phase, String mappings, String moreFields) {
         String limit = phase.equals("wait-until") ? in("drainLimit", "PT5M") : "";
         Map<String, String> files = Xml.runbook(call("Call", phase, mappings + limit) + flows("Lease", "Call", "End"));
         files.put("start.form", Xml.startForm(", {'type': 'select', 'key': 'ticket'}" + moreFields));

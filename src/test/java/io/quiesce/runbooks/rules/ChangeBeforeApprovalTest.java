@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -152,8 +152,8 @@ class ChangeBeforeApprovalTest {
         Map<String, String> files = Xml.runbook(Xml.CATCH_ALL + body);
         files.put("choose.bpmn", Xml.phase("choose", "<startEvent id='S'/><endEvent id='E'/>" + flows("S", "E")));
         return Shipped.broken(Xml.withShipped(files)).stream()
-                .filter(breach -> breach.rule() == Rule.PLAN_NOT_APPROVED)
-                .map(Breach::element)
+                .filter(violation -> violation.rule() == Rule.PLAN_NOT_APPROVED)
+                .map(Violation::element)
                 .toList();
     }
 }

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,8 +69,8 @@ class CommandLinesAtDeploymentTest {
                 in("nodes", "all") + in("command", line.isEmpty() ? "sync" : line.replace("\"", "&quot;")));
         return Shipped.broken(Xml.withShipped(Xml.runbook(task + call + flows("Lease", "Task", "Call", "End"))))
                 .stream()
-                .filter(breach -> breach.rule() == Rule.REFUSED_VALUE)
-                .map(Breach::problem)
+                .filter(violation -> violation.rule() == Rule.REFUSED_VALUE)
+                .map(Violation::problem)
                 .toList();
     }
 

@@ -2,7 +2,7 @@ package io.quiesce.runbooks.rules;
 
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.model.Breach;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ public record Edit(String kind, String at, Supplier<Map<String, String>> resourc
     }
 
     /** Returns the breaches of the product's rules in the changed runbook. */
-    List<Breach> broken() {
+    List<Violation> broken() {
         return Shipped.broken(resources.get());
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.runbooks.Sketch;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.rules.checks.ReviewedException;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class ExceptionTest {
     @Test
     void isRefusedWithoutTheException() {
         assertThat(Shipped.broken(shutdown(sketch -> {})))
-                .extracting(Breach::rule, Breach::element)
+                .extracting(Violation::rule, Violation::element)
                 .containsExactly(tuple(Rule.STEP_TOO_EARLY, "Task_PowerOffNodes"));
     }
 

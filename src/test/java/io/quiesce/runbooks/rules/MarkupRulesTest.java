@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class MarkupRulesTest {
             })
     void anElementThatWouldRunCodeIsRefused(String element) {
         assertThat(broken(element, "", ""))
-                .extracting(Breach::rule, Breach::element)
+                .extracting(Violation::rule, Violation::element)
                 .containsExactly(tuple(Rule.FOREIGN_CODE, "T"));
     }
 
@@ -62,7 +62,7 @@ class MarkupRulesTest {
                     """)
     void codeOutsideTheFlowIsRefused(String attribute, String besideProcess, String element) {
         assertThat(broken(TASK, attribute, besideProcess))
-                .extracting(Breach::rule, Breach::element)
+                .extracting(Violation::rule, Violation::element)
                 .containsExactly(tuple(Rule.FOREIGN_CODE, element));
     }
 
@@ -72,7 +72,7 @@ class MarkupRulesTest {
 
         assertThat(broken(TASK, "", pool.formatted(""))).isEmpty();
         assertThat(broken(TASK, "", pool.formatted("camunda:class='C'")))
-                .extracting(Breach::element)
+                .extracting(Violation::element)
                 .containsExactly("Mail");
     }
 
@@ -110,7 +110,7 @@ class MarkupRulesTest {
                 .isEmpty();
     }
 
-    private static List<Breach> broken(String element, String attribute, String besideProcess) {
+    private static List<Violation> broken(String element, String attribute, String besideProcess) {
         return Shipped.broken(files(element, attribute, besideProcess));
     }
 

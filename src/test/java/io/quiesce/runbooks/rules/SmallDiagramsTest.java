@@ -8,8 +8,8 @@ import static io.quiesce.runbooks.rules.model.Rule.UNKNOWN_OUTCOME;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,8 +84,8 @@ class SmallDiagramsTest {
         diagrams.add(drawing.endEvent().done());
 
         assertThat(broken(diagrams.toArray(BpmnModelInstance[]::new)))
-                .filteredOn(breach -> breach.rule() == Rule.LIMIT_EXCEEDED)
-                .extracting(Breach::element)
+                .filteredOn(violation -> violation.rule() == Rule.LIMIT_EXCEEDED)
+                .extracting(Violation::element)
                 .containsExactly("x");
     }
 
@@ -96,31 +96,31 @@ class SmallDiagramsTest {
         var lease = step(start().parallelGateway("Fork"), "Lease", "takeLease");
         var fork = step(lease, "After", ACTS).endEvent().moveToNode("Fork");
 
-        assertThat(leaseBreaches(step(fork, "Beside", ACTS).endEvent())).containsExactly("Beside");
+        assertThat(leaseViolations(step(fork, "Beside", ACTS).endEvent())).containsExactly("Beside");
     }
 
     @Test
     void onlyGatewaysMayStandBeforeTheLease() {
-        assertThat(leaseBreaches(step(step(start(), "Before", HARMLESS), "Lease", "takeLease")
+        assertThat(leaseViolations(step(step(start(), "Before", HARMLESS), "Lease", "takeLease")
                         .endEvent()))
                 .containsExactly("Before");
-        assertThat(leaseBreaches(
+        assertThat(leaseViolations(
                         step(start().exclusiveGateway(), "Lease", "takeLease").endEvent()))
                 .isEmpty();
     }
 
     @Test
     void theLeaseMayBeTakenInASubProcessThatTheRunbookBeginsWith() {
-        assertThat(leaseBreaches(leaseInSubProcess().endEvent())).isEmpty();
-        assertThat(leaseBreaches(leaseInSubProcess().userTask("Ask").connectTo("Sub")))
+        assertThat(leaseViolations(leaseInSubProcess().endEvent())).isEmpty();
+        assertThat(leaseViolations(leaseInSubProcess().userTask("Ask").connectTo("Sub")))
                 .containsExactly("Lease");
     }
 
     @Test
     void aWayBackToTheLeaseIsRefused() {
-        assertThat(leaseBreaches(leaseFirst().userTask("Ask").connectTo("Lease")))
+        assertThat(leaseViolations(leaseFirst().userTask("Ask").connectTo("Lease")))
                 .containsExactly("Lease");
-        assertThat(leaseBreaches(step(leaseFirst(), "Second", "takeLease").endEvent()))
+        assertThat(leaseViolations(step(leaseFirst(), "Second", "takeLease").endEvent()))
                 .containsExactly("Second");
     }
 
@@ -357,7 +357,7 @@ class SmallDiagramsTest {
                 .done();
 
         // without a start form, the rule cannot know which variables the start sets
-        assertThat(broken(diagram)).extracting(Breach::rule).doesNotContain(UNDEFINED_VARIABLE);
+        assertThat(broken(diagram)).extracting(Violation::rule).doesNotContain(UNDEFINED_VARIABLE);
         assertThat(elements(UNDEFINED_VARIABLE, withStartForm(diagram)))
                 .hasSize(2)
                 .contains("Ask");
@@ -486,18 +486,18 @@ class SmallDiagramsTest {
         return elements(ENDLESS_WAIT, drawing.done());
     }
 
-    private static List<String> leaseBreaches(AbstractFlowNodeBuilder<?, ?> drawing) {
+    private static List<String> leaseViolations(AbstractFlowNodeBuilder<?, ?> drawing) {
         return elements(LEASE_NOT_FIRST, drawing.done());
     }
 
     private static List<String> elements(Rule rule, BpmnModelInstance... diagrams) {
         return broken(diagrams).stream()
-                .filter(breach -> breach.rule() == rule)
-                .map(Breach::element)
+                .filter(violation -> violation.rule() == rule)
+                .map(Violation::element)
                 .toList();
     }
 
-    private static List<Breach> broken(BpmnModelInstance... diagrams) {
+    private static List<Violation> broken(BpmnModelInstance... diagrams) {
         Map<String, String> resources = new TreeMap<>();
         for (BpmnModelInstance diagram : diagrams) {
             resources.put(resources.size() + ".bpmn", Bpmn.convertToString(diagram));

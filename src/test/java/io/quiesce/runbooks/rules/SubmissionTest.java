@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.DeploymentFault;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -78,11 +78,11 @@ class SubmissionTest {
 
         assertThat(Shipped.broken(Map.of(WATCH, String.valueOf(drawing.get(WATCH)))))
                 .singleElement()
-                .extracting(Breach::element, Breach::remedy)
+                .extracting(Violation::element, Violation::remedy)
                 .containsExactly("watch-recovery", "Set 'Executable' of the process, or of its pool.");
         assertThat(Shipped.broken(drawing))
                 .singleElement()
-                .extracting(Breach::problem)
+                .extracting(Violation::problem)
                 .isEqualTo("The process 'watch-recovery', which it calls, is not executable.");
     }
 
@@ -92,7 +92,7 @@ class SubmissionTest {
     void isRefusedIfItNamesATenant() {
         assertThat(Shipped.broken(new Submission(texts(runbook), Optional.of("acme"))))
                 .singleElement()
-                .extracting(Breach::rule, Breach::remedy)
+                .extracting(Violation::rule, Violation::remedy)
                 .containsExactly(Rule.TENANT_GIVEN, "Leave 'Tenant ID' empty.");
     }
 
@@ -105,7 +105,7 @@ class SubmissionTest {
         broken.put(START, "{");
 
         assertThat(Shipped.broken(broken))
-                .extracting(Breach::file, Breach::rule)
+                .extracting(Violation::file, Violation::rule)
                 .containsExactlyInAnyOrder(
                         tuple(START, Rule.UNREADABLE_FILE),
                         tuple(DIAGRAM, Rule.HISTORY_TIME_TO_LIVE),
@@ -117,7 +117,7 @@ class SubmissionTest {
         Map<String, String> broken = new TreeMap<>(runbook);
         broken.put(DIAGRAM, broken.get(DIAGRAM).replace("</bpmn:process>", ""));
 
-        assertThat(Shipped.broken(broken)).extracting(Breach::file).containsExactly(DIAGRAM);
+        assertThat(Shipped.broken(broken)).extracting(Violation::file).containsExactly(DIAGRAM);
     }
 
     @Test
@@ -129,7 +129,7 @@ class SubmissionTest {
         assertThat(faults(texts(without))).hasSize(1);
     }
 
-    private List<Breach> saved(String mark, Charset encoding) {
+    private List<Violation> saved(String mark, Charset encoding) {
         Map<String, FileText> files = new TreeMap<>();
         runbook.forEach((name, text) -> files.put(name, FileText.of((mark + text).getBytes(encoding))));
         return Shipped.broken(new Submission(files, Optional.empty()));

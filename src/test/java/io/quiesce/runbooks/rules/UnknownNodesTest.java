@@ -11,9 +11,9 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.runbooks.folder.Shipped;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.vxvm.Vxvm;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,9 +84,9 @@ class UnknownNodesTest {
         for (BpmnModelInstance diagram : diagrams) {
             resources.put(resources.size() + ".bpmn", Bpmn.convertToString(diagram));
         }
-        return rules.breaches(Shipped.submission(resources)).stream()
-                .filter(breach -> breach.rule() == Rule.UNKNOWN_NODES)
-                .map(Breach::problem)
+        return rules.violations(Shipped.submission(resources)).stream()
+                .filter(violation -> violation.rule() == Rule.UNKNOWN_NODES)
+                .map(Violation::problem)
                 .toList();
     }
 

@@ -52,7 +52,7 @@ class StuckRunIT extends WithPages {
     @AfterEach
     void letGo() {
         steps.letAllGo();
-        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.rootId()));
+        leases.of("test-ovs").ifPresent(lease -> leases.release(lease.runId()));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class ManyRuns {
 
     private static final int SHORT_TEXT = 200;
     private static final int AT_ONCE = 250;
-    private static final long MOST_ROWS = 100_000;
+    private static final long MAX_ROWS = 100_000;
 
     /** The tables with rows of a run, each with the column that identifies the run. */
     private static final Map<String, String> TABLES = tables();
@@ -177,7 +177,7 @@ final class ManyRuns {
     private String value(String column, String type) {
         String value = "c." + column;
         if (column.equals("no") || column.equals("command_no")) {
-            return value + " + k.n * " + MOST_ROWS;
+            return value + " + k.n * " + MAX_ROWS;
         }
         if (type.startsWith("timestamp")) {
             return h2

@@ -3,11 +3,11 @@ package io.quiesce.scenario.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.crash.CrashScenario;
+import io.quiesce.scenario.crash.CrashScenario.Plan;
+import io.quiesce.scenario.crash.CrashScenario.Store;
 import io.quiesce.scenario.crash.Journey;
 import io.quiesce.scenario.crash.Journey.Route;
-import io.quiesce.scenario.crash.Voyage;
-import io.quiesce.scenario.crash.Voyage.Plan;
-import io.quiesce.scenario.crash.Voyage.Store;
 import io.quiesce.scenario.engines.Forked;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -33,7 +33,7 @@ class RunsBench {
     private static final int COMMANDS = 1_000_000;
     private static final int WARM_UP = 10;
     private static final int REQUESTS = 60;
-    private static final double LONGEST_MILLIS = 300;
+    private static final double MAX_MILLIS = 300;
 
     @TempDir
     Path directory;
@@ -49,7 +49,7 @@ class RunsBench {
     }
 
     private void measure(Store store) throws SQLException {
-        try (Voyage voyage = new Voyage(directory, someOfEach(), Plan.unharmed(store))) {
+        try (CrashScenario voyage = new CrashScenario(directory, someOfEach(), Plan.unharmed(store))) {
             assertThat(voyage.go().faults()).isEmpty();
             List<String> runs = new ArrayList<>();
             long filled = System.nanoTime();
@@ -130,7 +130,7 @@ class RunsBench {
             double p95 = took[(int) Math.ceil(REQUESTS * 0.95) - 1];
             System.out.printf(
                     Locale.ROOT, "%-40s %8.0f %8.0f %8.0f%n", name, took[REQUESTS / 2], p95, took[REQUESTS - 1]);
-            if (p95 > LONGEST_MILLIS) {
+            if (p95 > MAX_MILLIS) {
                 slow.add("%s: %.0f ms".formatted(name, p95));
             }
         });

@@ -22,7 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** How long the application takes to start, what memory it needs, and where a shutdown of the lab spends its time. */
 class ShutdownBench {
 
-    private static final Duration LONGEST_START = Duration.ofSeconds(20);
+    private static final Duration MAX_START = Duration.ofSeconds(20);
     private static final OperatingSystemMXBean MACHINE = ManagementFactory.getOperatingSystemMXBean();
     private static final double LARGEST_OWN_SHARE = 0.15;
 
@@ -109,7 +109,7 @@ class ShutdownBench {
         assumeThat(load)
                 .as("the load of the machine; more than twice its cores and the figures are not its own")
                 .isLessThan(2 * MACHINE.getAvailableProcessors());
-        assertThat(start).as("start").isLessThan(LONGEST_START);
+        assertThat(start).as("start").isLessThan(MAX_START);
         assertThat(second.ownOfAll()).as("share of Quiesce itself").isLessThan(LARGEST_OWN_SHARE);
     }
 

@@ -65,23 +65,23 @@ final class WhereTimeWent {
 
     private record Sent(String work, String step, String node, Instant begun, Interval interval) {}
 
-    static Share of(JdbcClient database, String rootId) {
-        Interval run = run(database, rootId);
+    static Share of(JdbcClient database, String runId) {
+        Interval run = run(database, runId);
         List<Interval> wire = new ArrayList<>();
-        commands(database, rootId).forEach(sent -> wire.add(sent.interval()));
+        commands(database, runId).forEach(sent -> wire.add(sent.interval()));
         List<Interval> withPauses = new ArrayList<>(wire);
-        withPauses.addAll(timers(database, rootId));
-        withPauses.addAll(pauses(commands(database, rootId)));
+        withPauses.addAll(timers(database, runId));
+        withPauses.addAll(pauses(commands(database, runId)));
         List<Interval> all = new ArrayList<>(withPauses);
-        all.addAll(tasks(database, rootId));
+        all.addAll(tasks(database, runId));
         double onWire = seconds(union(wire, run));
         double waited = seconds(union(withPauses, run));
         return new Share(seconds(List.of(run)), seconds(union(all, run)) - waited, onWire, waited - onWire);
     }
 
-    static Nodes onNodes(JdbcClient database, String rootId) {
-        Interval run = run(database, rootId);
-        List<Sent> sent = commands(database, rootId);
+    static Nodes onNodes(JdbcClient database, String runId) {
+        Interval run = run(database, runId);
+        List<Sent> sent = commands(database, runId);
         Map<String, Double> own = new TreeMap<>();
         sent.stream()
                 .collect(Collectors.groupingBy(Sent::node))
@@ -102,14 +102,14 @@ final class WhereTimeWent {
     }
 
     /** The five longest stretches in which Quiesce itself was busy, and the commands around them. */
-    static String gaps(JdbcClient database, String rootId) {
-        List<Sent> sent = commands(database, rootId);
+    static String gaps(JdbcClient database, String runId) {
+        List<Sent> sent = commands(database, runId);
         List<Interval> all = new ArrayList<>();
         sent.forEach(one -> all.add(one.interval()));
-        all.addAll(timers(database, rootId));
+        all.addAll(timers(database, runId));
         all.addAll(pauses(sent));
-        all.addAll(tasks(database, rootId));
-        List<Interval> busy = union(all, run(database, rootId));
+        all.addAll(tasks(database, runId));
+        List<Interval> busy = union(all, run(database, runId));
         List<Interval> gaps = new ArrayList<>();
         for (int i = 1; i < busy.size(); i++) {
             gaps.add(new Interval(busy.get(i - 1).to(), busy.get(i).from()));
@@ -130,18 +130,18 @@ final class WhereTimeWent {
         return text.toString();
     }
 
-    private static Interval run(JdbcClient database, String rootId) {
+    private static Interval run(JdbcClient database, String runId) {
         return database.sql("select START_TIME_, END_TIME_ from ACT_HI_PROCINST where ID_ = ?")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> interval(row.getTimestamp(1), row.getTimestamp(2)))
                 .single();
     }
 
-    private static List<Sent> commands(JdbcClient database, String rootId) {
+    private static List<Sent> commands(JdbcClient database, String runId) {
         return database.sql("select c.work_id, c.step, c.node, w.created_at, c.sent_at, c.ended_at from command c"
                         + " join work w on w.id = c.work_id where c.root_id = ? and c.ended_at is not null"
                         + " order by c.sent_at")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> new Sent(
                         row.getString(1),
                         row.getString(2),
@@ -152,18 +152,18 @@ final class WhereTimeWent {
     }
 
     /** From when a timer was set until it was due. */
-    private static List<Interval> timers(JdbcClient database, String rootId) {
+    private static List<Interval> timers(JdbcClient database, String runId) {
         return database.sql("select TIMESTAMP_, JOB_DUEDATE_ from ACT_HI_JOB_LOG where ROOT_PROC_INST_ID_ = ?"
                         + " and JOB_STATE_ = 0 and ACT_ID_ in ('Timer_NextFlushSample', 'Timer_NextVmSample')")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> interval(row.getTimestamp(1), row.getTimestamp(2)))
                 .list();
     }
 
-    private static List<Interval> tasks(JdbcClient database, String rootId) {
+    private static List<Interval> tasks(JdbcClient database, String runId) {
         return database.sql("select START_TIME_, END_TIME_ from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?"
                         + " and END_TIME_ is not null")
-                .param(rootId)
+                .param(runId)
                 .query((row, index) -> interval(row.getTimestamp(1), row.getTimestamp(2)))
                 .list();
     }

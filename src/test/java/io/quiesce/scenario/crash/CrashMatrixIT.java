@@ -4,8 +4,8 @@ import static io.quiesce.scenario.crash.CrashResults.UNHARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.crash.CrashResults.Line;
-import io.quiesce.scenario.crash.Voyage.Plan;
-import io.quiesce.scenario.crash.Voyage.Store;
+import io.quiesce.scenario.crash.CrashScenario.Plan;
+import io.quiesce.scenario.crash.CrashScenario.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -155,8 +155,8 @@ class CrashMatrixIT {
     private Line travel(Fleet fleet, String name, Plan plan, String column) throws IOException {
         Path own = Files.createTempDirectory(
                 Files.createDirectories(Path.of("target/voyages").toAbsolutePath()), "voyage");
-        Voyage.Result result;
-        try (Voyage voyage = new Voyage(own, fleet.routes(), plan)) {
+        CrashScenario.Result result;
+        try (CrashScenario voyage = new CrashScenario(own, fleet.routes(), plan)) {
             result = voyage.go();
         }
         List<String> faults = new ArrayList<>(new TreeSet<>(result.faults()));

@@ -1,7 +1,7 @@
 package io.quiesce.scenario.crash;
 
 import io.quiesce.scenario.crash.CrashResults.Line;
-import io.quiesce.scenario.crash.Voyage.Store;
+import io.quiesce.scenario.crash.CrashScenario.Store;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +18,9 @@ final class CrashPage {
 
     private static final Path PAGE = Path.of("docs/crash-matrix.md");
     private static final List<String> MOMENTS = List.of("before", "during", "after");
-    private static final int LEAST_IN_A_CELL = 3;
-    private static final int LEAST_AT_ANY_TIME = 500;
-    private static final int LEAST_WITH_TWO_ENGINES = 100;
+    private static final int MIN_IN_A_CELL = 3;
+    private static final int MIN_AT_ANY_TIME = 500;
+    private static final int MIN_WITH_TWO_ENGINES = 100;
 
     private CrashPage() {}
 
@@ -33,8 +33,8 @@ final class CrashPage {
         String randomTableVersion = lastCompleteVersion(
                 all,
                 currentVersion,
-                lines -> enginesKilled(randomVoyages(lines)) >= LEAST_AT_ANY_TIME
-                        && enginesKilled(of(randomVoyages(lines), Store.TWO_ENGINES)) >= LEAST_WITH_TWO_ENGINES);
+                lines -> enginesKilled(randomVoyages(lines)) >= MIN_AT_ANY_TIME
+                        && enginesKilled(of(randomVoyages(lines), Store.TWO_ENGINES)) >= MIN_WITH_TWO_ENGINES);
         StringBuilder page = new StringBuilder();
         page.append(
                 """
@@ -120,7 +120,7 @@ final class CrashPage {
     private static LongStream missingKills(Fleet fleet, List<Line> lines) {
         return fleet.steps().stream()
                 .flatMap(step -> MOMENTS.stream().map(moment -> count(lines, moment, step)))
-                .mapToLong(times -> Math.max(0, LEAST_IN_A_CELL - times));
+                .mapToLong(times -> Math.max(0, MIN_IN_A_CELL - times));
     }
 
     private static void appendStepTables(StringBuilder page, Fleet fleet, String version, List<Line> lines) {

@@ -25,7 +25,7 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Stores the result of each {@link Voyage} as a line of a file, so that the hours-long matrix can be resumed. A result
+ * Stores the result of each {@link CrashScenario} as a line of a file, so that the hours-long matrix can be resumed. A result
  * counts only for the product version that it ran against.
  */
 final class CrashResults {
@@ -57,7 +57,7 @@ final class CrashResults {
     record Line(
             String version,
             String voyage,
-            Voyage.Store store,
+            CrashScenario.Store store,
             String moment,
             int deaths,
             List<String> killed,
@@ -67,7 +67,8 @@ final class CrashResults {
             long slowestTakeOver,
             List<String> faults) {}
 
-    synchronized Line add(String voyage, Voyage.Store store, String moment, Voyage.Result result, List<String> faults) {
+    synchronized Line add(
+            String voyage, CrashScenario.Store store, String moment, CrashScenario.Result result, List<String> faults) {
         Set<String> acting = new TreeSet<>();
         result.visited().forEach((step, hasActed) -> {
             if (hasActed) {

@@ -2,10 +2,10 @@ package io.quiesce.scenario.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.scenario.crash.CrashScenario.Plan;
+import io.quiesce.scenario.crash.CrashScenario.Result;
+import io.quiesce.scenario.crash.CrashScenario.Store;
 import io.quiesce.scenario.crash.Journey.Route;
-import io.quiesce.scenario.crash.Voyage.Plan;
-import io.quiesce.scenario.crash.Voyage.Result;
-import io.quiesce.scenario.crash.Voyage.Store;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ class CrashSliceIT {
 
     private Result resultOfKilling(Route way, Set<String> steps, boolean unguarded) {
         Plan plan = new Plan("ANSWERED", 0, ACTING, steps, unguarded, 0, Store.H2, 0);
-        try (Voyage voyage = new Voyage(directory, List.of(way), plan)) {
+        try (CrashScenario voyage = new CrashScenario(directory, List.of(way), plan)) {
             return voyage.go();
         }
     }
@@ -66,7 +66,7 @@ class CrashSliceIT {
                 "hosts-shutdown/shut-down-hosts/Task_ShutDownHosts");
         Plan plan = new Plan("ANSWERED", 0, changing, changing, false, 0, Store.H2, 0);
 
-        try (Voyage voyage = new Voyage(directory, SharedStepJourneys.SHUTDOWNS, plan)) {
+        try (CrashScenario voyage = new CrashScenario(directory, SharedStepJourneys.SHUTDOWNS, plan)) {
             Result result = voyage.go();
 
             assertThat(result.faults()).isEmpty();

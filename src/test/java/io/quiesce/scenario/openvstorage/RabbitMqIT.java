@@ -18,7 +18,7 @@ import io.quiesce.openvstorage.node.Repair;
 import io.quiesce.openvstorage.node.RepairOutcome;
 import io.quiesce.openvstorage.node.ServiceStarter;
 import io.quiesce.openvstorage.rabbitmq.Broker;
-import io.quiesce.openvstorage.rabbitmq.BrokerLook;
+import io.quiesce.openvstorage.rabbitmq.BrokerProbe;
 import io.quiesce.openvstorage.rabbitmq.ForcedBoot;
 import io.quiesce.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.openvstorage.rabbitmq.RabbitState;
@@ -124,7 +124,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     private List<Broker> look(List<Target> targets) {
-        return List.copyOf(fanOut.over(targets, new BrokerLook(wire)::look).values());
+        return List.copyOf(fanOut.over(targets, new BrokerProbe(wire)::read).values());
     }
 
     private static List<String> started(LabHosts hosts) {

@@ -97,24 +97,18 @@ class StartMachinesIT extends ScenarioIT {
         RestartPlan plan = new RestartPlan(
                 LabHosts.CLUSTER, "", List.of(), List.of(), List.of(), List.of(), List.of(machines), List.of());
         String id = Objects.requireNonNull(new TransactionTemplate(transactions).execute(status -> {
-            String rootId = runtime.startProcessInstanceByKey(CALLER, LabHosts.CLUSTER, Map.of("planHash", plan.hash()))
+            String runId = runtime.startProcessInstanceByKey(CALLER, LabHosts.CLUSTER, Map.of("planHash", plan.hash()))
                     .getId();
             leases.take(new Lease(
-                    LabHosts.CLUSTER,
-                    rootId,
-                    PHASE,
-                    "operator",
-                    "a test",
-                    Map.of("drainLimit", "PT5S"),
-                    Instant.now()));
+                    LabHosts.CLUSTER, runId, PHASE, "operator", "a test", Map.of("drainLimit", "PT5S"), Instant.now()));
             plans.keep(
-                    rootId,
+                    runId,
                     LabHosts.CLUSTER,
                     plan.hash(),
                     Json.write(Map.of("plan", plan, "findings", List.of())),
                     "surveyBeforeRestart");
-            plans.approve(rootId, "operator");
-            return rootId;
+            plans.approve(runId, "operator");
+            return runId;
         }));
         return new Run(port, id);
     }

@@ -426,9 +426,9 @@ class RunCommandIT {
 
     private String started(BpmnModelInstance diagram, Map<String, Object> variables) {
         told.tellDelegate(SCRIPT, execution -> {
-            leases.of("test-ovs").map(Lease::rootId).ifPresent(leases::release);
-            String rootId = execution.getProcessInstanceId();
-            leases.take(new Lease("test-ovs", rootId, "run-command", "anna", "a test", settings, Instant.now()));
+            leases.of("test-ovs").map(Lease::runId).ifPresent(leases::release);
+            String runId = execution.getProcessInstanceId();
+            leases.take(new Lease("test-ovs", runId, "run-command", "anna", "a test", settings, Instant.now()));
         });
         String run = runs.start(diagram, SCRIPT, variables);
         started.add(run);

@@ -79,9 +79,9 @@ class DrainProgressTest {
 
     @Test
     void samplesOftenNearTheEndAndSeldomFarFromIt() {
-        assertThat(pause(progress(at(0, 100), at(50, 1)))).isEqualTo(DrainProgress.SHORTEST);
+        assertThat(pause(progress(at(0, 100), at(50, 1)))).isEqualTo(DrainProgress.MIN_INTERVAL);
         assertThat(pause(progress(at(0, 100), at(100, 50)))).isEqualTo(Duration.ofSeconds(10));
-        assertThat(pause(progress(at(0, 10_000), at(100, 9_999)))).isEqualTo(DrainProgress.LONGEST);
+        assertThat(pause(progress(at(0, 10_000), at(100, 9_999)))).isEqualTo(DrainProgress.MAX_INTERVAL);
     }
 
     @Test

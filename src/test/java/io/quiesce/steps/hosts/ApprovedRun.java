@@ -62,16 +62,16 @@ public final class ApprovedRun {
     public final Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
     public final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
     public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
-    public final StillThere stillThere = new StillThere(fanOut, inventory, (target, presence) -> {});
+    public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
     public final OwnControllers controllers = new OwnControllers(
-            new ControllerLook(kept.controllers(), inventory, fanOut),
+            new BmcProbe(kept.controllers(), inventory, fanOut),
             kept.controllers(),
             inventory,
             kept.leases(),
             kept.transcript());
     public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
     public final PowerWait power =
-            new PowerWait(stillThere, controllers, reboots, settings, kept.transcript(), Clock.systemUTC());
+            new PowerWait(presenceProbe, controllers, reboots, settings, kept.transcript(), Clock.systemUTC());
     public final AnyPlan plans = plans();
 
     private String lastFailed = "";

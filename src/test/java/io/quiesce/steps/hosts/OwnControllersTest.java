@@ -121,7 +121,7 @@ class OwnControllersTest {
                 .toList();
         Inventory inventory = new Inventory(List.of(new Cluster(CLUSTER, OpenVStorage.STACK, nodes, List.of())));
         return new OwnControllers(
-                new ControllerLook(kept.controllers(), inventory, new FanOut(Runnable::run, 1)),
+                new BmcProbe(kept.controllers(), inventory, new FanOut(Runnable::run, 1)),
                 kept.controllers(),
                 inventory,
                 kept.leases(),

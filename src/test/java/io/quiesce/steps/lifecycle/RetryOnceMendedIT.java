@@ -166,8 +166,8 @@ class RetryOnceMendedIT {
     private void start(Failure failure, String choices) {
         told.tell(SCRIPT, assignment -> Outcome.failed(failure));
         told.tellDelegate(SCRIPT, execution -> {
-            String rootId = execution.getProcessInstanceId();
-            leases.take(new Lease("test-ovs", rootId, "fails", "anna", "a test", Map.of(), Instant.now()));
+            String runId = execution.getProcessInstanceId();
+            leases.take(new Lease("test-ovs", runId, "fails", "anna", "a test", Map.of(), Instant.now()));
         });
         BpmnModelInstance diagram = Bpmn.createExecutableProcess("failsAgainAndAgain")
                 .startEvent()

@@ -66,7 +66,7 @@ public final class DrawnRuns implements AutoCloseable {
                 .forEach(file -> deployment.addString(file, shipped(file)));
         deployment.deploy();
         told.tellDelegate(SCRIPT, execution -> {
-            leases.of(CLUSTER).map(Lease::rootId).ifPresent(leases::release);
+            leases.of(CLUSTER).map(Lease::runId).ifPresent(leases::release);
             Map<String, String> settings = Map.of("drainLimit", "PT30M");
             leases.take(new Lease(
                     CLUSTER,

@@ -70,7 +70,7 @@ class HostStepsTest {
                 List.of(stacks),
                 run.controllers,
                 new GoOffRequest(
-                        run.stillThere,
+                        run.presenceProbe,
                         run.kept.transcript(),
                         run.decisions,
                         new EngineHost(folder.resolve("machine-id")),
@@ -137,7 +137,7 @@ class HostStepsTest {
         SwitchOnHosts switchOn = new SwitchOnHosts(
                 run.plans,
                 run.nodes,
-                new SwitchOnRequest(run.inventory, run.stillThere, run.controllers, run.fanOut, run.reboots),
+                new SwitchOnRequest(run.inventory, run.presenceProbe, run.controllers, run.fanOut, run.reboots),
                 run.records,
                 run.kept.transcript());
         run.records.wentOff(ID, "p2");

@@ -11,7 +11,7 @@ import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.steps.hosts.ApprovedRun;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -44,9 +44,9 @@ class PowerWaitTest {
                         .toList(),
                 List.of(),
                 List.of())));
-        StillThere stillThere = new StillThere(run.fanOut, withBmcs, (target, presence) -> {});
+        PresenceProbe presenceProbe = new PresenceProbe(run.fanOut, withBmcs, (target, presence) -> {});
         PowerWait power = new PowerWait(
-                stillThere, run.controllers, run.reboots, run.settings, run.kept.transcript(), Clock.systemUTC());
+                presenceProbe, run.controllers, run.reboots, run.settings, run.kept.transcript(), Clock.systemUTC());
         return new WaitUntilHostsAreOff(run.nodes, run.records, power)
                 .run(run.assignment(Instant.now().minus(waited)));
     }

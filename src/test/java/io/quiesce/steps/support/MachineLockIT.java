@@ -93,7 +93,7 @@ class MachineLockIT {
         String script = "locks " + cluster;
         Map<String, String> settings = Map.of("drainLimit", "PT1M", LeaveOut.SETTING, leaveOut);
         told.tellDelegate(script, execution -> {
-            leases.of(cluster).map(Lease::rootId).ifPresent(leases::release);
+            leases.of(cluster).map(Lease::runId).ifPresent(leases::release);
             leases.take(new Lease(
                     cluster, execution.getProcessInstanceId(), "locks", "anna", "a test", settings, Instant.now()));
         });
@@ -215,7 +215,7 @@ class MachineLockIT {
     @Test
     void aLeaseWhoseRunIsGoneHoldsNoMachine() {
         String run = idle(OVS, "n1");
-        leases.of(PLAIN).map(Lease::rootId).ifPresent(leases::release);
+        leases.of(PLAIN).map(Lease::runId).ifPresent(leases::release);
         leases.take(new Lease(PLAIN, "gone", "locks", "anna", "a test", Map.of(), Instant.now()));
         started.add("gone");
         locks.take("gone", List.of(seen("p1", "db-1", "id-1")));

@@ -11,8 +11,8 @@ import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.Mutations;
 import io.quiesce.vxvm.Samples;
-import io.quiesce.vxvm.probes.MemberLook;
-import io.quiesce.vxvm.probes.MemberLookTest;
+import io.quiesce.vxvm.probes.MemberProbe;
+import io.quiesce.vxvm.probes.MemberProbeTest;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.probes.OpenVolumesTest;
 import io.quiesce.vxvm.volumes.Openness;
@@ -54,7 +54,7 @@ class LookMutationTest {
     }
 
     private static Reading<Openness> openness(Exited exited) {
-        return new OpenVolumes(always(exited)).look(N1);
+        return new OpenVolumes(always(exited)).read(N1);
     }
 
     private static CommandRunner always(Exited exited) {
@@ -78,10 +78,10 @@ class LookMutationTest {
     void aNodeOnWhichCvmRunsNeverReadsAsStoppedOrMissing(String whole) {
         Mutations.hold(
                 whole,
-                lines -> new MemberLook(MemberLookTest.member()
+                lines -> new MemberProbe(MemberProbeTest.member()
                                 .part("cfs", String.join("\n", lines))
                                 .runner())
-                        .look(N1)
+                        .read(N1)
                         .asOptional()
                         .flatMap(Member::cfs)
                         .orElseThrow(),
@@ -93,7 +93,7 @@ class LookMutationTest {
 
     @Test
     void aMemberInTroubleNeverReadsAsOneInOrder() {
-        hold(MemberLookTest.member().text(), exited -> new MemberLook(always(exited)).look(N1), member -> {
+        hold(MemberProbeTest.member().text(), exited -> new MemberProbe(always(exited)).read(N1), member -> {
             assertThat(member.membership().isMember()).isTrue();
             assertThat(member.actor()).isNotEqualTo(Actor.NONE);
             if (member.mode().configd()) {

@@ -74,7 +74,7 @@ class LookScriptsTest {
     void theLookAtAMemberAsksEachProgramOnceByName() {
         PretendedNode node = underVcs();
 
-        Reading<Member> look = new MemberLook(node).look(N1);
+        Reading<Member> look = new MemberProbe(node).read(N1);
 
         assertThat(look.orElseThrow().actor()).isEqualTo(Actor.VCS);
         assertThat(look.orElseThrow().recoveryBlocks()).containsKey("mysharedg/oravol");
@@ -106,7 +106,7 @@ class LookScriptsTest {
     void theLookAtRecoveredBlocksAsksForEachSharedGroup() {
         PretendedNode node = underVcs();
 
-        Reading<Map<String, Long>> look = new RecoveredBlocks(node).look(N1);
+        Reading<Map<String, Long>> look = new RecoveredBlocks(node).read(N1);
 
         assertThat(look.asOptional()).contains(Map.of("mysharedg", 131072L));
         assertThat(node.asked()).containsExactly("vxdg <list>", "vxstat <-g> <mysharedg> <-f> <b>");
@@ -116,7 +116,7 @@ class LookScriptsTest {
     void skipsHagrpAndCfsclusterWhenVcsDoesNotAnswer() {
         PretendedNode node = underVcs().ends("hastatus", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine\n");
 
-        Reading<Member> look = new MemberLook(node).look(N1);
+        Reading<Member> look = new MemberProbe(node).read(N1);
 
         assertThat(look.orElseThrow().cfs()).isEmpty();
         assertThat(node.asked()).noneMatch(line -> line.startsWith("cfscluster") || line.startsWith("hagrp"));
@@ -127,16 +127,16 @@ class LookScriptsTest {
     void withoutCfsclusterTheLookIsReadWithoutIt() {
         PretendedNode node = underVcs().without("/bin/cfscluster");
 
-        assertThat(new MemberLook(node).look(N1).orElseThrow().cfs()).isEmpty();
+        assertThat(new MemberProbe(node).read(N1).orElseThrow().cfs()).isEmpty();
     }
 
     @Test
     void theLookAtOpenVolumesAsksAboutOpenDevicesAndMountPoints() {
         PretendedNode node = withFiles();
 
-        Reading<Openness> look = new OpenVolumes(node).look(N1);
+        Reading<Openness> look = new OpenVolumes(node).read(N1);
 
-        assertThat(look).isEqualTo(new OpenVolumes(OpenVolumesTest.member().runner()).look(N1));
+        assertThat(look).isEqualTo(new OpenVolumes(OpenVolumesTest.member().runner()).read(N1));
         assertThat(node.asked())
                 .containsExactly(
                         "vxclustadm <-v> <nodestate>",
@@ -157,7 +157,7 @@ class LookScriptsTest {
         PretendedNode node =
                 withFiles().prints("ls", "ctl\nfid\n").prints("lsof", "p4711\ncoracle\nLoracle\nn/dev/odm/fid\n");
 
-        Openness openness = new OpenVolumes(node).look(N1).orElseThrow();
+        Openness openness = new OpenVolumes(node).read(N1).orElseThrow();
 
         assertThat(openness.holders().get("mysharedg/oravol"))
                 .contains(new Holder(HolderKind.PROCESS, "pid 4711 (oracle, user oracle) by Oracle Disk Manager"));
@@ -172,7 +172,7 @@ class LookScriptsTest {
                         "/proc/mounts",
                         "/dev/sda1 / ext4 rw 0 0\n/dev/vx/dsk/mysharedg/oravol " + nasty + " vxfs rw 0 0\n");
 
-        Openness openness = new OpenVolumes(node).look(N1).orElseThrow();
+        Openness openness = new OpenVolumes(node).read(N1).orElseThrow();
 
         String point = "/data/$(touch$IFS/pwned)`id`;'\"*%s%n\\ \nx";
         assertThat(openness.mounts())
@@ -186,7 +186,7 @@ class LookScriptsTest {
     void aProgramThatHangsEndsTheLook() {
         PretendedNode node = member().script("timeout", "[ \"$4\" != vxdctl ] || exit 137; shift 3; \"$@\"");
 
-        NotRead<Member> look = (NotRead<Member>) new MemberLook(node).look(N1);
+        NotRead<Member> look = (NotRead<Member>) new MemberProbe(node).read(N1);
 
         assertThat(look.why()).isEqualTo("'vxdctl -c mode' did not answer within 15 s");
         assertThat(node.asked()).noneMatch(line -> line.startsWith("vxdg"));

@@ -64,7 +64,7 @@ public class OpenVolumesTest {
     }
 
     private Reading<Openness> look() {
-        return new OpenVolumes(node.runner()).look(N1);
+        return new OpenVolumes(node.runner()).read(N1);
     }
 
     private Openness read() {
@@ -339,7 +339,7 @@ public class OpenVolumesTest {
     void aNodeThatCannotBeReachedIsNotRead() {
         var away = new ScriptedCommandRunner().when(".*").isNotStarted(Reason.UNREACHABLE);
 
-        NotRead<Openness> look = (NotRead<Openness>) new OpenVolumes(away).look(N1);
+        NotRead<Openness> look = (NotRead<Openness>) new OpenVolumes(away).read(N1);
 
         assertThat(look.why()).startsWith("nothing was sent");
         assertThat(look.result()).isInstanceOf(CommandResult.NotStarted.class);

@@ -41,14 +41,14 @@ public final class BeginFlush implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        if (isRetry(records.of(rootId), decisions.latestAbout(rootId, FlushPhase.STEPS))) {
+        String runId = assignment.runId();
+        if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushPhase.STEPS))) {
             Outcome removed = phase.run(assignment, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
-        records.change(rootId, record -> record.withFlushed(true));
+        records.change(runId, record -> record.withFlushed(true));
         return phase.run(assignment, name(), Volumes::begin, begun -> {
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {

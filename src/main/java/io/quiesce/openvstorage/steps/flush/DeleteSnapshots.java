@@ -34,7 +34,7 @@ public final class DeleteSnapshots implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        if (consents.isCutShortBeyondConsent(assignment.rootId())) {
+        if (consents.isCutShortBeyondConsent(assignment.runId())) {
             // the power-off would refuse as well, but from there no way leads back to the flush
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
@@ -45,9 +45,9 @@ public final class DeleteSnapshots implements Step {
                 return Outcome.disturbed(FlushSentences.undeleted(name(), ended, left));
             }
             // a node can be silent here only if people left it out
-            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(assignment.rootId()))
-                    .forEach(text -> transcript.note(assignment.rootId(), text));
-            records.change(assignment.rootId(), record -> record.withFlushed(false));
+            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(assignment.runId()))
+                    .forEach(text -> transcript.note(assignment.runId(), text));
+            records.change(assignment.runId(), record -> record.withFlushed(false));
             return Outcome.done();
         });
     }

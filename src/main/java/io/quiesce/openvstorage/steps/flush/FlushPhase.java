@@ -61,18 +61,18 @@ final class FlushPhase {
     }
 
     FlushAnswers ask(Assignment assignment, FlushRequest request) {
-        String rootId = assignment.rootId();
-        ShutdownPlan plan = plans.of(rootId, SurveyedShutdown.class).plan();
+        String runId = assignment.runId();
+        ShutdownPlan plan = plans.of(runId, SurveyedShutdown.class).plan();
         Volumes volumes = new Volumes(assignment.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
         VolumeSample sample = PlannedFlush.over(plan, fanOut, (target, pools) -> {
-            Reading<VolumeReport> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(rootId));
+            Reading<VolumeReport> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(runId));
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
             }
             return reading;
         });
-        List<String> leftOut = records.of(rootId).leftOut();
+        List<String> leftOut = records.of(runId).leftOut();
         return new FlushAnswers(plan, sample, PlannedFlush.leftOut(plan, sample, leftOut), silent);
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Words the progress and the failures of a flush. */
 final class FlushSentences {
 
-    private static final int MOST_LISTED = 20;
+    private static final int MAX_LISTED = 20;
 
     private FlushSentences() {}
 
@@ -58,7 +58,7 @@ final class FlushSentences {
 
     private static String listing(FlushAnswers answers, List<Volume> volumes) {
         return volumes.stream()
-                .limit(MOST_LISTED)
+                .limit(MAX_LISTED)
                 .map(volume -> label(answers.plan(), volume) + " on " + owner(answers.sample(), volume) + ": "
                         + volume.state().word()
                         + volume.why().map(reason -> " (" + reason + ")").orElse(""))

@@ -61,16 +61,16 @@ public final class LeftOnVolumes {
     }
 
     private void removeSnapshots(Assignment assignment, List<String> done, List<String> left) {
-        String rootId = assignment.rootId();
-        if (!records.of(rootId).flushed()) {
+        String runId = assignment.runId();
+        if (!records.of(runId).flushed()) {
             return;
         }
         Optional<ShutdownPlan> plan =
-                plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+                plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
         if (plan.isEmpty()) {
             return;
         }
-        String snapshot = LeftoverNames.snapshot(rootId);
+        String snapshot = LeftoverNames.snapshot(runId);
         Volumes volumes = new Volumes(assignment.runner());
         VolumeSample ended =
                 PlannedFlush.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
@@ -81,19 +81,19 @@ public final class LeftOnVolumes {
                     + volume.state().word());
         }
         if (doubts.isEmpty()) {
-            records.change(rootId, record -> record.withFlushed(false));
+            records.change(runId, record -> record.withFlushed(false));
             done.add("no snapshot of this run is left");
         }
         left.addAll(doubts);
     }
 
     private void removeProbeFiles(Assignment assignment, List<String> done, List<String> left) {
-        String rootId = assignment.rootId();
-        List<String> places = healthRecords.of(rootId).probed();
+        String runId = assignment.runId();
+        List<String> places = healthRecords.of(runId).probed();
         if (places.isEmpty()) {
             return;
         }
-        String clusterName = leases.ofRun(rootId).cluster();
+        String clusterName = leases.ofRun(runId).cluster();
         Optional<Cluster> cluster = inventory.cluster(clusterName);
         if (cluster.isEmpty()) {
             places.forEach(place -> left.add(
@@ -107,7 +107,7 @@ public final class LeftOnVolumes {
                 left.add(problem);
             });
         }
-        healthRecords.change(rootId, record -> record.withProbed(notGone));
+        healthRecords.change(runId, record -> record.withProbed(notGone));
         if (notGone.isEmpty()) {
             done.add("no file of a probe is left on a vPool");
         }
@@ -124,7 +124,7 @@ public final class LeftOnVolumes {
             return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
         }
         VPoolProbe probe = new VPoolProbe(assignment.runner());
-        String mark = LeftoverNames.runMark(assignment.rootId());
+        String mark = LeftoverNames.runMark(assignment.runId());
         Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
         if (reading instanceof Reading.NotRead<?> failed) {
             return Optional.of(place + ": files of a probe may be left: " + failed.why());

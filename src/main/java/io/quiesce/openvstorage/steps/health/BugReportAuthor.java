@@ -10,11 +10,11 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.report.BugReport;
 import io.quiesce.openvstorage.report.BugReportDecision;
 import io.quiesce.openvstorage.report.BugReportHost;
-import io.quiesce.openvstorage.report.Inquiry;
-import io.quiesce.openvstorage.report.Inquiry.NodeDossier;
-import io.quiesce.openvstorage.report.Inquiry.WantedLogs;
+import io.quiesce.openvstorage.report.BugReportProbe;
+import io.quiesce.openvstorage.report.BugReportProbe.NodeDossier;
+import io.quiesce.openvstorage.report.BugReportProbe.WantedLogs;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 final class BugReportAuthor {
 
     private static final String RESOLVE = "Task_ResolveServices";
-    private static final int MOST_DECISIONS = 50;
+    private static final int MAX_DECISIONS = 50;
 
     private final ReportedCommands commands;
     private final Transcript transcript;
@@ -52,17 +52,17 @@ final class BugReportAuthor {
         Map<Target, WantedLogs> wanted = new LinkedHashMap<>();
         OpenVStorage.targets(cluster)
                 .forEach(target -> wanted.put(target, WantedLogs.of(target.node(), problems, nodes)));
-        int kibPerLog = Inquiry.kibPerLog((int) wanted.values().stream()
+        int kibPerLog = BugReportProbe.kibPerLog((int) wanted.values().stream()
                 .filter(logs -> logs.concerned() || !logs.anywhere().isEmpty())
                 .count());
         List<String> vpools = cluster.vpools().stream().map(VPool::name).toList();
-        Inquiry inquiry = new Inquiry(runner, clock);
+        BugReportProbe inquiry = new BugReportProbe(runner, clock);
         return fanOut.over(
                 wanted.keySet(),
                 target -> inquiry.ask(target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
     }
 
-    BugReport report(String rootId, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {
+    BugReport report(String runId, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {
         List<BugReportHost> hosts = new ArrayList<>();
         Map<String, String> logs = new TreeMap<>();
         Map<String, String> missing = new TreeMap<>();
@@ -75,11 +75,11 @@ final class BugReportAuthor {
         return new BugReport(
                 "Services and vPools have open issues: " + headline,
                 summary(record, answers.values()),
-                "Written by the run %s of Quiesce on the cluster %s.".formatted(rootId, cluster.name()),
+                "Written by the run %s of Quiesce on the cluster %s.".formatted(runId, cluster.name()),
                 hosts,
                 record.problems(),
-                decisions(rootId),
-                commands.of(rootId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
+                decisions(runId),
+                commands.of(runId, record.problems(), new LinkedHashSet<>(cluster.nodeNames())),
                 logs,
                 missing);
     }
@@ -88,16 +88,17 @@ final class BugReportAuthor {
         long silent = answers.stream()
                 .filter(answer -> answer.facts().asOptional().isEmpty())
                 .count();
-        String since =
-                record.since().map(at -> ", from " + Moments.text(at) + " on").orElse("");
+        String since = record.since()
+                .map(at -> ", from " + TimeFormat.text(at) + " on")
+                .orElse("");
         String silence = silent == 0 ? "" : " Nodes that did not answer when this was written: " + silent + ".";
         return "All %d nodes were looked at%s. Repairs that were tried: %d. What stayed is listed below.%s"
                 .formatted(answers.size(), since, record.tried().size(), silence);
     }
 
     /** Returns the decisions made at <i>Resolve services</i>, the earliest first. */
-    private List<BugReportDecision> decisions(String rootId) {
-        List<BugReportDecision> decisions = new ArrayList<>(transcript.lastDecisions(rootId, MOST_DECISIONS).stream()
+    private List<BugReportDecision> decisions(String runId) {
+        List<BugReportDecision> decisions = new ArrayList<>(transcript.lastDecisions(runId, MAX_DECISIONS).stream()
                 .filter(decision -> decision.task().equals(RESOLVE))
                 .map(decision ->
                         new BugReportDecision(decision.at(), decision.person(), decision.choice(), decision.comment()))

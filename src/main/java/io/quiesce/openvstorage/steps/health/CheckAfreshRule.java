@@ -28,9 +28,9 @@ final class CheckAfreshRule implements DecisionRule {
     }
 
     @Override
-    public void answered(String rootId, String choice, String person) {
+    public void answered(String runId, String choice, String person) {
         if (choices.contains(choice)) {
-            healthRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
+            healthRecords.change(runId, record -> record.afresh(Instant.now(clock)));
         }
     }
 }

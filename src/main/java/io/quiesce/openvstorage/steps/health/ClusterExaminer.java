@@ -57,18 +57,19 @@ final class ClusterExaminer {
     }
 
     /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
-    Optional<ClusterAnswers> lookAtNodes(Cluster cluster, Assignment assignment) {
-        String rootId = assignment.rootId();
-        if (healthRecords.of(rootId).since().isEmpty()) {
+    Optional<ClusterAnswers> probeNodes(Cluster cluster, Assignment assignment) {
+        String runId = assignment.runId();
+        if (healthRecords.of(runId).since().isEmpty()) {
             controllers.remember(cluster.name(), assignment.runner());
         }
-        healthRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
+        healthRecords.change(runId, record -> record.begunAt(Instant.now(clock)));
         NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
         ClusterAnswers current = new ClusterAnswers(
-                cluster, fanOut.over(OpenVStorage.targets(cluster), target -> examiner.look(target, cluster.vpools())));
-        HealthRecord earlier = healthRecords.of(rootId);
+                cluster,
+                fanOut.over(OpenVStorage.targets(cluster), target -> examiner.probe(target, cluster.vpools())));
+        HealthRecord earlier = healthRecords.of(runId);
         Instant now = Instant.now(clock);
-        healthRecords.change(rootId, record -> record.withQueues(current.queues(), Instant.now(clock)));
+        healthRecords.change(runId, record -> record.withQueues(current.queues(), Instant.now(clock)));
         if (earlier.queues().isEmpty()) {
             return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
         }
@@ -92,7 +93,7 @@ final class ClusterExaminer {
         Diagnosis services = Diagnosis.of(answers, oldProblems);
         Diagnosis diagnosis =
                 services.healthy() ? Diagnosis.of(probeVPools(answers, assignment), oldProblems) : services;
-        healthRecords.change(assignment.rootId(), record -> record.withProblems(diagnosis.problems()));
+        healthRecords.change(assignment.runId(), record -> record.withProblems(diagnosis.problems()));
         return diagnosis;
     }
 
@@ -103,9 +104,9 @@ final class ClusterExaminer {
         }
         List<String> places = new ArrayList<>();
         mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
-        healthRecords.change(assignment.rootId(), record -> record.withMoreProbed(places));
+        healthRecords.change(assignment.runId(), record -> record.withMoreProbed(places));
         VPoolProbe probe = new VPoolProbe(assignment.runner());
-        String mark = LeftoverNames.runMark(assignment.rootId());
+        String mark = LeftoverNames.runMark(assignment.runId());
         Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = fanOut.over(mounted.keySet(), target -> {
             Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
             for (VPool vpool : mounted.getOrDefault(target, List.of())) {
@@ -113,7 +114,7 @@ final class ClusterExaminer {
             }
             return byVPool;
         });
-        healthRecords.change(assignment.rootId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        healthRecords.change(assignment.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
         return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
     }
 

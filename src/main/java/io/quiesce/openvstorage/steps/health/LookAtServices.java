@@ -43,17 +43,17 @@ public final class LookAtServices implements Step {
     /** The minimum time between two samples of the queues, so that their growth becomes visible. */
     private static final Duration BETWEEN_SAMPLES = Duration.ofSeconds(2);
 
-    private static final Duration SHORTEST = Duration.ofSeconds(2);
-    private static final Duration LONGEST = Duration.ofSeconds(30);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
-    private static final Duration LONGEST_AFTER_AN_HOUR = Duration.ofMinutes(5);
+    private static final Duration MAX_AFTER_AN_HOUR = Duration.ofMinutes(5);
 
     private final Leases leases;
     private final Inventory inventory;
     private final ClusterExaminer examiner;
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final TroubleLogs logs;
+    private final FailingServiceLogs logs;
     private final Clock clock;
 
     LookAtServices(
@@ -61,7 +61,7 @@ public final class LookAtServices implements Step {
             Inventory inventory,
             ClusterExaminer examiner,
             RecordPerRun<HealthRecord> healthRecords,
-            TroubleLogs logs,
+            FailingServiceLogs logs,
             Clock clock) {
         this.leases = leases;
         this.inventory = inventory;
@@ -73,8 +73,8 @@ public final class LookAtServices implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
-        Optional<ClusterAnswers> answers = examiner.lookAtNodes(inventory.require(lease.cluster()), assignment);
+        Lease lease = leases.ofRun(assignment.runId());
+        Optional<ClusterAnswers> answers = examiner.probeNodes(inventory.require(lease.cluster()), assignment);
         if (answers.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
         }
@@ -83,7 +83,7 @@ public final class LookAtServices implements Step {
     }
 
     private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
-        HealthRecord record = healthRecords.of(assignment.rootId());
+        HealthRecord record = healthRecords.of(assignment.runId());
         RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
         Instant now = Instant.now(clock);
         Duration waited = Duration.between(record.since().orElse(now), now);
@@ -92,7 +92,7 @@ public final class LookAtServices implements Step {
         boolean worthWaiting = next.worthWaiting() && withinLimit;
         boolean healthy = diagnosis.healthy();
         boolean needsPerson = !healthy && !repairable && !worthWaiting;
-        String logLines = needsPerson ? logs.of(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
+        String logLines = needsPerson ? logs.tail(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
         String pause = pause(waited).toString();
         return Outcome.done(
                 Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),
@@ -102,6 +102,6 @@ public final class LookAtServices implements Step {
     /** A tenth of the time waited so far, within bounds. */
     public static Duration pause(Duration waited) {
         return Pauses.after(
-                waited, SHORTEST, waited.compareTo(Duration.ofHours(1)) < 0 ? LONGEST : LONGEST_AFTER_AN_HOUR);
+                waited, MIN_PAUSE, waited.compareTo(Duration.ofHours(1)) < 0 ? MAX_PAUSE : MAX_AFTER_AN_HOUR);
     }
 }

@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 final class NamesForMask {
 
     /** More names would make the masking pattern slow. No team is this large. */
-    private static final int MOST_PEOPLE = 1_000;
+    private static final int MAX_PEOPLE = 1_000;
 
     private final NodeMachines machines;
     private final ShutdownRecords shutdowns;
@@ -85,7 +85,7 @@ final class NamesForMask {
         List<PersonToMask> people = new ArrayList<>();
         identity.getObject()
                 .createUserQuery()
-                .listPage(0, MOST_PEOPLE)
+                .listPage(0, MAX_PEOPLE)
                 .forEach(user -> people.add(new PersonToMask(
                         user.getId(),
                         Objects.requireNonNullElse(user.getFirstName(), ""),

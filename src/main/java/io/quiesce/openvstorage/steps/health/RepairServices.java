@@ -44,7 +44,7 @@ public final class RepairServices implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        HealthRecord record = healthRecords.of(assignment.rootId());
+        HealthRecord record = healthRecords.of(assignment.runId());
         List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
@@ -54,8 +54,8 @@ public final class RepairServices implements Step {
         ServiceStarter starter = new ServiceStarter(assignment.runner());
         fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
                 .values()
-                .forEach(notes -> notes.forEach(note -> transcript.note(assignment.rootId(), note)));
-        healthRecords.change(assignment.rootId(), before -> before.withTried(batch));
+                .forEach(notes -> notes.forEach(note -> transcript.note(assignment.runId(), note)));
+        healthRecords.change(assignment.runId(), before -> before.withTried(batch));
         return Outcome.done();
     }
 

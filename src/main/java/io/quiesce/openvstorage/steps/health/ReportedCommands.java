@@ -20,8 +20,8 @@ final class ReportedCommands {
 
     private static final String LOOK = "Task_LookAtServices";
     private static final String REPAIR = "Task_RepairServices";
-    private static final int MOST = 30;
-    private static final int MOST_READ = 400;
+    private static final int MAX_COMMANDS = 30;
+    private static final int MAX_READ = 400;
 
     private final SentCommands sent;
 
@@ -34,7 +34,7 @@ final class ReportedCommands {
      *
      * @param nodes the names of all nodes of the cluster
      */
-    List<BugReportCommand> of(String rootId, List<Problem> problems, Set<String> nodes) {
+    List<BugReportCommand> of(String runId, List<Problem> problems, Set<String> nodes) {
         List<Problem> serious = problems.stream()
                 .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
                 .toList();
@@ -42,8 +42,8 @@ final class ReportedCommands {
         serious.forEach(
                 problem -> affectedNodes.addAll(nodes.contains(problem.where()) ? Set.of(problem.where()) : nodes));
         return select(
-                sent.acts(rootId, REPAIR, affectedNodes, MOST_READ),
-                sent.ofLastWork(rootId, LOOK, affectedNodes, MOST_READ),
+                sent.acts(runId, REPAIR, affectedNodes, MAX_READ),
+                sent.ofLastWork(runId, LOOK, affectedNodes, MAX_READ),
                 serious,
                 nodes);
     }
@@ -57,7 +57,7 @@ final class ReportedCommands {
         return all.stream()
                 .filter(command -> !problemsShownBy(command, problems, nodes).isEmpty())
                 .filter(command -> distinctLines.add(List.of(command.node(), command.line())))
-                .limit(MOST)
+                .limit(MAX_COMMANDS)
                 .sorted(Comparator.comparingLong(Sent::no))
                 .map(command -> reported(command).excerptFor(problemsShownBy(command, problems, nodes)))
                 .toList();

@@ -84,9 +84,9 @@ final class RestartVolumes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
+        String runId = assignment.runId();
         mustBeChosen(assignment);
-        restart(leases.ofRun(rootId), assignment).forEach(note -> transcript.note(rootId, note));
+        restart(leases.ofRun(runId), assignment).forEach(note -> transcript.note(runId, note));
         return Outcome.done();
     }
 
@@ -119,7 +119,7 @@ final class RestartVolumes implements Step {
     private void mustBeChosen(Assignment assignment) {
         boolean chosen = decisions
                 .latest(
-                        assignment.rootId(),
+                        assignment.runId(),
                         decision ->
                                 decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
                 .filter(decision -> decision.is(CHOICE))

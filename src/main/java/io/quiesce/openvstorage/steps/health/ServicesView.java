@@ -3,8 +3,8 @@ package io.quiesce.openvstorage.steps.health;
 import io.quiesce.openvstorage.health.Problem;
 import io.quiesce.openvstorage.health.ProblemSeverity;
 import io.quiesce.openvstorage.health.SubjectKind;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 /** The problems that a health check found, worded and shortened for the form. */
 record ServicesView(String headline, String at, List<ProblemRow> rows, String logs) {
 
-    private static final int LONGEST_STATE = 400;
-    private static final int LONGEST_LOGS = 12_000;
+    private static final int MAX_STATE = 400;
+    private static final int MAX_LOGS = 12_000;
 
     record ProblemRow(String where, String subject, String state, String expected) {}
 
     static ServicesView of(List<Problem> problems, Instant at, String logs) {
         return new ServicesView(
                 headline(problems),
-                Moments.text(at),
+                TimeFormat.text(at),
                 FormRows.first(problems).stream().map(ServicesView::row).toList(),
-                Excerpt.of(logs, LONGEST_LOGS));
+                Excerpt.of(logs, MAX_LOGS));
     }
 
     static String headline(List<Problem> problems) {
@@ -55,7 +55,7 @@ record ServicesView(String headline, String at, List<ProblemRow> rows, String lo
         return new ProblemRow(
                 problem.where(),
                 problem.subject().toString(),
-                Excerpt.of(problem.state(), LONGEST_STATE),
+                Excerpt.of(problem.state(), MAX_STATE),
                 problem.expected());
     }
 }

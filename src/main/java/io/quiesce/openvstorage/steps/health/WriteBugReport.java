@@ -10,7 +10,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.node.NodeFacts;
 import io.quiesce.openvstorage.report.BugReport;
-import io.quiesce.openvstorage.report.Inquiry.NodeDossier;
+import io.quiesce.openvstorage.report.BugReportProbe.NodeDossier;
 import io.quiesce.openvstorage.report.Mask;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.RecordPerRun;
@@ -66,22 +66,22 @@ final class WriteBugReport implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        String clusterName = leases.ofRun(rootId).cluster();
+        String runId = assignment.runId();
+        String clusterName = leases.ofRun(runId).cluster();
         Optional<Cluster> found = inventory.cluster(clusterName);
         if (found.isEmpty()) {
             transcript.note(
-                    rootId, "No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
+                    runId, "No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
             return Outcome.done();
         }
         Cluster cluster = found.get();
-        HealthRecord record = healthRecords.of(rootId);
+        HealthRecord record = healthRecords.of(runId);
         Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), assignment.runner());
-        BugReport report = author.report(rootId, cluster, record, answers);
+        BugReport report = author.report(runId, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
         Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), assignment));
         reports.keep(
-                rootId, assignment.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+                runId, assignment.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }
 

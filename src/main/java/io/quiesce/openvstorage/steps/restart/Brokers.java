@@ -5,7 +5,7 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.health.NodeExaminer;
 import io.quiesce.openvstorage.rabbitmq.Broker;
-import io.quiesce.openvstorage.rabbitmq.BrokerLook;
+import io.quiesce.openvstorage.rabbitmq.BrokerProbe;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.transcript.Decisions;
 import java.time.Clock;
@@ -28,9 +28,9 @@ final class Brokers {
     }
 
     /** Returns the brokers in the order in which the masters are switched on. */
-    List<Broker> look(RestartPlan plan, String rootId, CommandRunner runner) {
-        List<Target> masters = Target.listOf(plan.cluster(), expected(plan.masters(), decisions.skipped(rootId)));
-        return List.copyOf(fanOut.over(masters, new BrokerLook(runner)::look).values());
+    List<Broker> probe(RestartPlan plan, String runId, CommandRunner runner) {
+        List<Target> masters = Target.listOf(plan.cluster(), expected(plan.masters(), decisions.skipped(runId)));
+        return List.copyOf(fanOut.over(masters, new BrokerProbe(runner)::read).values());
     }
 
     /**

@@ -71,12 +71,12 @@ final class CompareWithBefore implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         if (record.services().isEmpty()) {
             return report(assignment, List.of(), DifferencesView.WITHOUT_RECORD);
         }
-        NodesNow now = NodesNow.look(targets(plan, record), assignment.runner(), fanOut, clock);
+        NodesNow now = NodesNow.probe(targets(plan, record), assignment.runner(), fanOut, clock);
         List<Difference> differences = Comparison.of(before(plan, record), now.facts(), now.machines());
         Optional<Instant> shutdown =
                 record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
@@ -109,9 +109,9 @@ final class CompareWithBefore implements Step {
                 .filter(difference -> !difference.isMore())
                 .map(difference -> difference.where() + ", " + difference.subject())
                 .toList();
-        debts.keep(assignment.rootId(), DebtKind.DIFFERENT, missing);
-        transcript.note(assignment.rootId(), view.headline());
-        differences.forEach(difference -> transcript.note(assignment.rootId(), difference.sentence()));
+        debts.keep(assignment.runId(), DebtKind.DIFFERENT, missing);
+        transcript.note(assignment.runId(), view.headline());
+        differences.forEach(difference -> transcript.note(assignment.runId(), difference.sentence()));
         return Outcome.done(
                 Map.of("differs", !view.rows().isEmpty(), "comparison", view.headline()), Map.of("differences", view));
     }

@@ -26,11 +26,11 @@ final class DecideRabbitMqRule implements DecisionRule {
     }
 
     @Override
-    public void answered(String rootId, String choice, String person) {
+    public void answered(String runId, String choice, String person) {
         if (choice.equals("retry")) {
-            rabbitRecords.change(rootId, record -> record.afresh(Instant.now(clock)));
+            rabbitRecords.change(runId, record -> record.afresh(Instant.now(clock)));
         }
-        if (choice.equals("force_boot") && rabbitRecords.of(rootId).force().isEmpty()) {
+        if (choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()) {
             throw new DecisionRefused(
                     "No boot can be forced: either a broker runs, which the others are to join, or it is"
                             + " not known of any master that its broker does not run.");

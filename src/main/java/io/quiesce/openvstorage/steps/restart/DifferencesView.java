@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.openvstorage.restart.Comparison.Difference;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.FormRows;
 import java.time.Instant;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /** The differences from the state before a shutdown, worded and shortened for the form. */
 record DifferencesView(String headline, List<DifferenceRow> rows) {
 
-    private static final int LONGEST_STATE = 400;
+    private static final int MAX_STATE = 400;
 
     record DifferenceRow(String where, String subject, String before, String now) {}
 
@@ -27,7 +27,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
         List<Difference> differences =
                 all.stream().filter(difference -> !difference.isMore()).toList();
 
-        String when = shutdown.map(moment -> " of " + Moments.text(moment)).orElse("");
+        String when = shutdown.map(moment -> " of " + TimeFormat.text(moment)).orElse("");
         return new DifferencesView(
                 summary(differences.size(), all) + " from before the shutdown" + when + ".",
                 FormRows.first(differences).stream().map(DifferencesView::row).toList());
@@ -44,7 +44,7 @@ record DifferencesView(String headline, List<DifferenceRow> rows) {
         return new DifferenceRow(
                 difference.where(),
                 difference.subject(),
-                Excerpt.of(difference.before(), LONGEST_STATE),
-                Excerpt.of(difference.now(), LONGEST_STATE));
+                Excerpt.of(difference.before(), MAX_STATE),
+                Excerpt.of(difference.now(), MAX_STATE));
     }
 }

@@ -65,13 +65,13 @@ final class ForceBootRabbitMq implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force_boot");
-        String rootId = assignment.rootId();
-        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
+        String runId = assignment.runId();
+        RestartPlan plan = plans.of(runId, SurveyedRestart.class).plan();
 
-        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.look(plan, rootId, assignment.runner()));
+        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, runId, assignment.runner()));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
             String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
-            transcript.note(rootId, confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
+            transcript.note(runId, confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
             return Outcome.done();
         }
         Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
@@ -87,8 +87,8 @@ final class ForceBootRabbitMq implements Step {
         String text = outcome instanceof BootOutcome.BootForced forced
                 ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
                 : "no boot of RabbitMQ was forced, since it runs";
-        transcript.note(assignment.rootId(), target.node() + ": " + text);
-        rabbitRecords.change(assignment.rootId(), record -> record.afresh(Instant.now(clock)));
+        transcript.note(assignment.runId(), target.node() + ": " + text);
+        rabbitRecords.change(assignment.runId(), record -> record.afresh(Instant.now(clock)));
         return Outcome.done();
     }
 

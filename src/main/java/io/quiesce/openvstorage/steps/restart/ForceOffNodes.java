@@ -61,7 +61,7 @@ final class ForceOffNodes implements Step {
     public Outcome run(Assignment assignment) {
         Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force-off");
 
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
         List<Target> chosen = RestartSelection.of(plan, assignment).stream()
                 .filter(target -> confirmed.contains(target.node()))
                 .toList();

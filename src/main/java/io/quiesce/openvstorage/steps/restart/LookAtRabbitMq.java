@@ -65,24 +65,24 @@ final class LookAtRabbitMq implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
-        rabbitRecords.change(rootId, record -> record.begunAt(Instant.now(clock)));
-        List<Broker> states = brokers.look(plan, rootId, assignment.runner());
+        String runId = assignment.runId();
+        RestartPlan plan = plans.of(runId, SurveyedRestart.class).plan();
+        rabbitRecords.change(runId, record -> record.begunAt(Instant.now(clock)));
+        List<Broker> states = brokers.probe(plan, runId, assignment.runner());
         Instant now = Instant.now(clock);
-        RabbitRecord record = rabbitRecords.of(rootId);
+        RabbitRecord record = rabbitRecords.of(runId);
         Duration quiet = record.quietTime(now);
         BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
                 && brokers.areElsewhere(states, assignment.runner())) {
-            transcript.note(rootId, "RabbitMQ runs on other machines, so none is started on the masters");
+            transcript.note(runId, "RabbitMQ runs on other machines, so none is started on the masters");
             next = new BrokerAction.AllRun();
         }
         List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
         String forced =
                 BrokerStart.forcedBootCandidate(states).map(Target::node).orElse("");
-        rabbitRecords.change(rootId, before -> before.afterLook(due, forced));
+        rabbitRecords.change(runId, before -> before.afterLook(due, forced));
         RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
         transcript.recordList(
                 assignment.workId(),

@@ -15,7 +15,7 @@ import io.quiesce.openvstorage.health.NodeExaminer;
 import io.quiesce.openvstorage.restart.FirstStage;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.AwaitedNodeRow;
 import io.quiesce.steps.power.NodesView;
@@ -73,13 +73,13 @@ final class LookForNodes implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         String group = assignment.input("group");
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
         List<Target> targets = RestartSelection.of(plan, assignment);
         Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
         Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
         String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
-                headline, Durations.text(waited), Moments.text(Instant.now(clock)), List.copyOf(missing.values()));
+                headline, Durations.text(waited), TimeFormat.text(Instant.now(clock)), List.copyOf(missing.values()));
         transcript.recordList(assignment.workId(), NodesView.NAME, view.silent());
         return Outcome.done(
                 Map.of(

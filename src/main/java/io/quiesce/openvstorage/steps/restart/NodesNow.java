@@ -5,7 +5,7 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.node.NodeFacts;
-import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.VirtualMachines;
@@ -25,7 +25,7 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Machi
 
     private record FactsAndGuests(Reading<NodeFacts> facts, Optional<Reading<MachineListing>> machines) {}
 
-    static NodesNow look(Collection<Target> targets, CommandRunner runner, FanOut fanOut, Clock clock) {
+    static NodesNow probe(Collection<Target> targets, CommandRunner runner, FanOut fanOut, Clock clock) {
         Map<Target, Reading<NodeFacts>> facts = new TreeMap<>();
         Map<Target, Reading<MachineListing>> machines = new TreeMap<>();
         if (!targets.isEmpty()) {
@@ -38,7 +38,7 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Machi
     }
 
     private static FactsAndGuests visit(Target target, CommandRunner runner, Clock clock) {
-        Reading<NodeFacts> facts = Reading.readable(() -> new NodeLook(runner, clock).look(target));
+        Reading<NodeFacts> facts = Reading.readable(() -> new NodeProbe(runner, clock).read(target));
         Optional<Reading<MachineListing>> machines = facts.asOptional()
                 .filter(node -> !node.role().equals(Optional.of(OpenVStorage.BACKEND)))
                 .map(node -> Reading.readable(() -> new VirtualMachines(runner).list(target)));

@@ -9,7 +9,7 @@ import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.Switched;
 import io.quiesce.steps.hosts.OwnControllers;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,13 +24,13 @@ import org.springframework.stereotype.Component;
 final class PowerCut {
 
     private final Inventory inventory;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
     private final FanOut fanOut;
 
-    PowerCut(Inventory inventory, StillThere stillThere, OwnControllers controllers, FanOut fanOut) {
+    PowerCut(Inventory inventory, PresenceProbe presenceProbe, OwnControllers controllers, FanOut fanOut) {
         this.inventory = inventory;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.fanOut = fanOut;
     }
@@ -40,7 +40,7 @@ final class PowerCut {
 
     StillPowered cutSilentNodes(List<Target> targets, CommandRunner runner) {
         StillPowered powered = new StillPowered(new TreeMap<>(), new TreeMap<>());
-        Map<Target, Sighting> silent = stillThere.silentNodes(targets, runner);
+        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, runner);
         if (silent.isEmpty()) {
             return powered;
         }
@@ -49,7 +49,7 @@ final class PowerCut {
         powered.byHand().putAll(controllers.notToCut(toCut, runner));
         toCut.removeAll(powered.byHand().keySet());
         // checking the controllers takes time, so spare any node that has come up meanwhile
-        toCut.retainAll(stillThere.silentNodes(toCut, runner).keySet());
+        toCut.retainAll(presenceProbe.silentNodes(toCut, runner).keySet());
         if (!toCut.isEmpty()) {
             fanOut.over(toCut, target -> cutOff(target, power))
                     .forEach((target, why) ->

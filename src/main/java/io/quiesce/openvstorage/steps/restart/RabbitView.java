@@ -6,7 +6,7 @@ import io.quiesce.openvstorage.rabbitmq.Broker;
 import io.quiesce.openvstorage.rabbitmq.BrokerStart;
 import io.quiesce.openvstorage.rabbitmq.BrokerStart.BrokerAction;
 import io.quiesce.openvstorage.restart.RestartPlan;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.support.Excerpt;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ record RabbitView(
         List<ForcedBootRow> what,
         List<BrokerRow> rows) {
 
-    private static final int LONGEST_STATE = 400;
+    private static final int MAX_STATE = 400;
     private static final String FORCED_BOOT = "RabbitMQ boots without waiting for the others";
 
     record BrokerRow(String order, String node, String state, String tried) {}
@@ -46,7 +46,7 @@ record RabbitView(
         Optional<Target> forced = BrokerStart.forcedBootCandidate(brokers);
         return new RabbitView(
                 "RabbitMQ runs on %d of %d masters".formatted(running, brokers.size()),
-                Moments.text(at),
+                TimeFormat.text(at),
                 orderSentence(plan),
                 next instanceof BrokerAction.AskAboutBrokers ask ? ask.why() : "",
                 forceSentence(forced, running),
@@ -79,7 +79,7 @@ record RabbitView(
             rows.add(new BrokerRow(
                     String.valueOf(rows.size() + 1),
                     broker.node().node(),
-                    Excerpt.of(broker.description(), LONGEST_STATE),
+                    Excerpt.of(broker.description(), MAX_STATE),
                     timesText(Collections.frequency(triedNodes, broker.node()))));
         }
         return rows;

@@ -10,9 +10,9 @@ import io.quiesce.openvstorage.restart.PastShutdown;
 import io.quiesce.openvstorage.restart.PresenceBeforeRestart;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.plan.Moments;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.StepKind;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.runbooks.approval.NumberedRows;
 import io.quiesce.runbooks.approval.PlanRow;
 import io.quiesce.runbooks.approval.PlanView;
@@ -54,7 +54,7 @@ final class RestartWording {
                 ? "the stop of %s, ".formatted(String.join(", ", before.stopped()))
                 : "the shutdown of ";
         return what
-                + Moments.text(before.at())
+                + TimeFormat.text(before.at())
                 + before.person().map(person -> " by " + person).orElse("")
                 + (before.isBrokenOffEarly() ? ", which was broken off" : "");
     }

@@ -55,10 +55,10 @@ final class StartRabbitMq implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        RestartPlan plan = plans.of(rootId, SurveyedRestart.class).plan();
+        String runId = assignment.runId();
+        RestartPlan plan = plans.of(runId, SurveyedRestart.class).plan();
         Map<Target, Repair> due = new LinkedHashMap<>();
-        rabbitRecords.of(rootId).due().stream()
+        rabbitRecords.of(runId).due().stream()
                 .filter(repair -> repair.target().cluster().equals(plan.cluster())
                         && plan.masters().contains(repair.target().node()))
                 .forEach(repair -> due.put(repair.target(), repair));
@@ -68,8 +68,8 @@ final class StartRabbitMq implements Step {
         ServiceStarter starter = new ServiceStarter(assignment.runner());
         fanOut.over(due.keySet(), target -> RepairServices.repair(Objects.requireNonNull(due.get(target)), starter))
                 .values()
-                .forEach(text -> transcript.note(rootId, text));
-        rabbitRecords.change(rootId, record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
+                .forEach(text -> transcript.note(runId, text));
+        rabbitRecords.change(runId, record -> record.withTried(List.copyOf(due.values()), Instant.now(clock)));
         return Outcome.done();
     }
 }

@@ -17,7 +17,7 @@ import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.hosts.OwnControllers;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
 import io.quiesce.steps.plan.ShownPlan;
@@ -44,7 +44,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final Leases leases;
     private final Inventory inventory;
     private final LastShutdown lastShutdown;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
@@ -53,14 +53,14 @@ final class SurveyBeforeRestart implements PlanSurvey {
             Leases leases,
             Inventory inventory,
             LastShutdown lastShutdown,
-            StillThere stillThere,
+            PresenceProbe presenceProbe,
             OwnControllers controllers,
             ApprovedPlan plans,
             HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.lastShutdown = lastShutdown;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.plans = plans;
         this.hosts = hosts;
@@ -73,11 +73,11 @@ final class SurveyBeforeRestart implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        Lease lease = leases.ofRun(assignment.runId());
         Cluster cluster = inventory.require(lease.cluster());
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         List<String> answering = new ArrayList<>();
-        stillThere.ask(OpenVStorage.targets(cluster), assignment.runner()).forEach((target, seen) -> {
+        presenceProbe.ask(OpenVStorage.targets(cluster), assignment.runner()).forEach((target, seen) -> {
             states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
             if (seen.answers()) {
                 answering.add(target.node());
@@ -90,7 +90,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
         findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
         SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, assignment, answering, List.of()));
         ShownPlan shown = plans.keep(
-                assignment.rootId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
+                assignment.runId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));

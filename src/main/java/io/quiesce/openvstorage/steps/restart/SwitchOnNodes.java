@@ -39,7 +39,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class SwitchOnNodes implements Step {
 
-    private static final int LONGEST = 3500;
+    private static final int MAX_LENGTH = 3500;
 
     private final ApprovedPlan plans;
     private final SwitchOnRequest request;
@@ -58,20 +58,20 @@ final class SwitchOnNodes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
         Map<Target, SwitchOnProgress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
             if (!answer.remark().isEmpty()) {
                 String text = target.node() + ": " + answer.remark();
-                transcript.note(assignment.rootId(), text);
+                transcript.note(assignment.runId(), text);
                 notes.append(text).append(".\n");
             }
         });
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
         String now = Instant.now(clock).toString();
-        String remarks = Excerpt.of(notes.toString().strip(), LONGEST);
+        String remarks = Excerpt.of(notes.toString().strip(), MAX_LENGTH);
         return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
     }
 }

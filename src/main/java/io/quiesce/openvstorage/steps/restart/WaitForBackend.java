@@ -7,7 +7,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.openvstorage.node.NodeLook;
+import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.restart.FirstStage;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
@@ -50,7 +50,7 @@ final class WaitForBackend implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.rootId(), SurveyedRestart.class).plan();
+        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
@@ -59,16 +59,16 @@ final class WaitForBackend implements Step {
         if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
             return Outcome.again(PowerWait.pauseUntilUp(waited));
         }
-        obstacles.forEach((node, what) -> transcript.note(assignment.rootId(), node + ": " + what));
+        obstacles.forEach((node, what) -> transcript.note(assignment.runId(), node + ": " + what));
         return Outcome.done();
     }
 
     private Map<String, String> obstaclesByNode(RestartPlan plan, Assignment assignment) {
-        NodeLook look = new NodeLook(assignment.runner(), clock);
+        NodeProbe look = new NodeProbe(assignment.runner(), clock);
         Set<String> oldProblems = Set.copyOf(plan.known());
         Map<String, String> obstacles = new TreeMap<>();
         List<Target> backends = Target.listOf(plan.cluster(), plan.backends());
-        fanOut.over(backends, target -> Reading.readable(() -> look.look(target)))
+        fanOut.over(backends, target -> Reading.readable(() -> look.read(target)))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<?> failed) {
                         obstacles.put(target.node(), "not looked at: " + failed.why());

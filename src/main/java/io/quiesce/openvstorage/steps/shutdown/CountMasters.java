@@ -30,7 +30,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class CountMasters implements Step {
 
-    private static final int LONGEST_REASON = 3900;
+    private static final int MAX_REASON = 3900;
 
     private final ApprovedPlan plans;
     private final MasterCount masters;
@@ -44,21 +44,21 @@ final class CountMasters implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        ShutdownPlan plan = plans.of(rootId, SurveyedShutdown.class).plan();
+        String runId = assignment.runId();
+        ShutdownPlan plan = plans.of(runId, SurveyedShutdown.class).plan();
         Target server = new Target(plan.cluster(), plan.server());
         QuorumVerdict quorum = masters.without(server, assignment.runner());
         if (quorum instanceof QuorumVerdict.MustStayOn refused) {
-            String reason = noteKeptOnline(transcript, rootId, server.node(), refused.why());
+            String reason = noteKeptOnline(transcript, runId, server.node(), refused.why());
             return Outcome.done(Map.of("quorumStays", false, "keptOnline", reason));
         }
-        transcript.note(rootId, QuorumGuard.sentence(quorum, server.node()));
+        transcript.note(runId, QuorumGuard.sentence(quorum, server.node()));
         return Outcome.done(Map.of("quorumStays", true));
     }
 
     /** Notes why the server was not stopped. Returns the reason, shortened to fit a process variable. */
-    static String noteKeptOnline(Transcript transcript, String rootId, String server, String why) {
-        transcript.note(rootId, server + " was not stopped: " + why);
-        return Excerpt.of(why, LONGEST_REASON);
+    static String noteKeptOnline(Transcript transcript, String runId, String server, String why) {
+        transcript.note(runId, server + " was not stopped: " + why);
+        return Excerpt.of(why, MAX_REASON);
     }
 }

@@ -28,9 +28,9 @@ final class KeepShutdownRecord implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        SurveyedShutdown surveyed = plans.of(rootId, SurveyedShutdown.class);
-        records.change(rootId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        SurveyedShutdown surveyed = plans.of(runId, SurveyedShutdown.class);
+        records.change(runId, record -> record.withCluster(surveyed.roles(), surveyed.services(), surveyed.known())
                 .withLeftOut(surveyed.plan().leftOut()));
     }
 }

@@ -30,9 +30,9 @@ public final class PowerOffGate {
     private final Inventory inventory;
     private final ShutdownRecords records;
     private final Decisions decisions;
-    private final PowerOffLook look;
+    private final PowerOffProbe look;
 
-    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Decisions decisions, PowerOffLook look) {
+    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
         this.plans = plans;
         this.inventory = inventory;
         this.records = records;
@@ -45,12 +45,12 @@ public final class PowerOffGate {
 
     /** Returns the first debt; empty if the nodes may be powered off. */
     Optional<Owed> owed(Assignment assignment, ShutdownPlan plan, Set<String> going) {
-        ShutdownRecord record = records.of(assignment.rootId());
+        ShutdownRecord record = records.of(assignment.runId());
         Set<String> leftOut = new TreeSet<>(record.leftOut());
-        leftOut.addAll(decisions.skipped(assignment.rootId(), GuestsOfPlan.STEPS));
-        leftOut.addAll(decisions.skipped(assignment.rootId(), SHUTTING_DOWN));
+        leftOut.addAll(decisions.skipped(assignment.runId(), GuestsOfPlan.STEPS));
+        leftOut.addAll(decisions.skipped(assignment.runId(), SHUTTING_DOWN));
         leftOut.addAll(plan.leftOut());
-        PowerOffDebts debts = new PowerOffDebts(plan, record, leftOut);
+        PowerOffPreconditions debts = new PowerOffPreconditions(plan, record, leftOut);
         BeforePowerOff seen = look.before(going, debts, assignment);
         return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
     }
@@ -62,7 +62,7 @@ public final class PowerOffGate {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.of(assignment.rootId()) instanceof SurveyedShutdown surveyed) {
+        if (plans.of(assignment.runId()) instanceof SurveyedShutdown surveyed) {
             return owed(assignment, surveyed.plan(), nodes).map(Owed::failure);
         }
         String text =

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
-/** {@link PowerOffDebts} holds the conditions for a power-off. */
+/** {@link PowerOffPreconditions} holds the conditions for a power-off. */
 @Described(
         name = "Power off nodes",
         version = 2,
@@ -77,10 +77,9 @@ final class PowerOffNodes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(assignment.rootId()), assignment)) {
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(assignment.runId()), assignment)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {
@@ -103,7 +102,7 @@ final class PowerOffNodes implements Step {
     }
 
     private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
-        controllers.beforeChange(assignment.rootId(), machineIds.keySet(), assignment.runner());
+        controllers.beforeChange(assignment.runId(), machineIds.keySet(), assignment.runner());
         Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
 
         return refused.map(Outcome::disturbed).orElseGet(Outcome::done);

@@ -13,19 +13,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Words the debts that {@link PowerOffDebts} finds. */
+/** Words the debts that {@link PowerOffPreconditions} finds. */
 final class PowerOffSentences {
 
     static final String THESE_STAY_ON = "These nodes stay on; the run goes on with the rest.";
     static final String ALL_STAY_ON = "The nodes stay on.";
 
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private PowerOffSentences() {}
 
     static Failure noFlush(List<String> promised) {
         return debt("The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
-                .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MOST_NAMED)));
+                .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
     }
 
     static Failure notFlushed(long volumes) {
@@ -40,7 +40,7 @@ final class PowerOffSentences {
 
     static Failure snapshotsArriving(List<String> volumes) {
         return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
-                .formatted(Naming.firstFew(volumes, MOST_NAMED)));
+                .formatted(Naming.firstFew(volumes, MAX_NAMED)));
     }
 
     static Failure quorumLost(ShutdownPlan plan, String why) {

@@ -38,11 +38,11 @@ final class SelectNodes implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
         try {
-            ShutdownRecord record = records.of(rootId);
+            ShutdownRecord record = records.of(runId);
             List<NodeToPowerOff> selected = PowerOffSelection.of(
-                    plans.of(rootId, SurveyedShutdown.class).plan(),
+                    plans.of(runId, SurveyedShutdown.class).plan(),
                     Objects.toString(execution.getVariable("group"), ""),
                     Objects.toString(execution.getVariable("position"), ""));
             execution.setVariable("nodesLeft", selected.stream().anyMatch(node -> !record.isStopped(node.node())));

@@ -41,11 +41,11 @@ final class SurveyEnvironment implements PlanSurvey {
 
     private final Leases leases;
     private final Inventory inventory;
-    private final EnvironmentLook look;
+    private final EnvironmentProbe look;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyEnvironment(Leases leases, Inventory inventory, EnvironmentLook look, ApprovedPlan plans, HostCheck hosts) {
+    SurveyEnvironment(Leases leases, Inventory inventory, EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
         this.leases = leases;
         this.inventory = inventory;
         this.look = look;
@@ -60,7 +60,7 @@ final class SurveyEnvironment implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        Lease lease = leases.ofRun(assignment.runId());
         Cluster cluster = inventory.require(lease.cluster());
         Survey survey = look.survey(cluster, assignment.runner());
         ShutdownPlan whole =
@@ -74,7 +74,7 @@ final class SurveyEnvironment implements PlanSurvey {
                 survey.facts().keySet().stream().map(Target::node).toList();
         List<Finding> findings = hosts.addTo(ofStack, assignment, answering, cluster.nodeNames());
         SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
-        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, ShutdownWording.view(lease, surveyed));
+        ShownPlan shown = plans.keep(assignment.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));

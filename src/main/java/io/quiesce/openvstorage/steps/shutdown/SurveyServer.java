@@ -44,7 +44,7 @@ final class SurveyServer implements PlanSurvey {
 
     private final Leases leases;
     private final Inventory inventory;
-    private final EnvironmentLook look;
+    private final EnvironmentProbe look;
     private final ApprovedPlan plans;
     private final Transcript transcript;
     private final HostCheck hosts;
@@ -52,7 +52,7 @@ final class SurveyServer implements PlanSurvey {
     SurveyServer(
             Leases leases,
             Inventory inventory,
-            EnvironmentLook look,
+            EnvironmentProbe look,
             ApprovedPlan plans,
             Transcript transcript,
             HostCheck hosts) {
@@ -71,8 +71,8 @@ final class SurveyServer implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        Lease lease = leases.ofRun(rootId);
+        String runId = assignment.runId();
+        Lease lease = leases.ofRun(runId);
         Cluster cluster = inventory.require(lease.cluster());
         Target server = new Target(cluster.name(), lease.setting("node"));
         Survey survey = look.survey(cluster, assignment.runner());
@@ -83,10 +83,10 @@ final class SurveyServer implements PlanSurvey {
                 survey.facts().keySet().stream().map(Target::node).toList();
         List<Finding> findings = hosts.addTo(ofServer, assignment, answering, List.of(server.node()));
         SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
-        ShownPlan shown = plans.keep(rootId, plan, this, ShutdownWording.view(lease, plan));
+        ShownPlan shown = plans.keep(runId, plan, this, ShutdownWording.view(lease, plan));
         String obstacles = obstacles(findings, server);
         String reason =
-                obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, rootId, server.node(), obstacles);
+                obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, runId, server.node(), obstacles);
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
                 Map.of("planView", shown.view()));

@@ -41,13 +41,12 @@ final class WaitUntilDown implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
-        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(assignment.rootId()), assignment).stream()
+        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
+        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(assignment.runId()), assignment).stream()
                 .map(node -> new Target(plan.cluster(), node.node()))
                 .toList();
         Consumer<Target> wentOff = target ->
-                records.change(assignment.rootId(), before -> before.withStopped(target.node(), Instant.now(clock)));
+                records.change(assignment.runId(), before -> before.withStopped(target.node(), Instant.now(clock)));
         return power.untilOff(assignment, name(), waitedFor, wentOff).orElseGet(Outcome::done);
     }
 }

@@ -6,7 +6,7 @@ import io.quiesce.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Debts;
 import java.time.Instant;
@@ -65,13 +65,13 @@ public final class LastShutdown {
     }
 
     /** Returns the volumes that the run did not flush, including those that a person left out at the start. */
-    private List<String> unflushed(String rootId) {
+    private List<String> unflushed(String runId) {
         Optional<ShutdownPlan> plan =
-                plans.latest(rootId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
+                plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
         Map<String, String> disks = plan.map(ShutdownPlan::disks).orElse(Map.of());
         List<String> unflushed = new ArrayList<>();
         plan.ifPresent(made -> unflushed.addAll(made.disksLeftOut()));
-        for (Debt debt : debts.of(List.of(rootId)).getOrDefault(rootId, List.of())) {
+        for (Debt debt : debts.of(List.of(runId)).getOrDefault(runId, List.of())) {
             if (debt.kind() == DebtKind.UNFLUSHED) {
                 // debts stored by earlier releases hold only the volume key, without the disk name
                 debt.things().forEach(volume -> unflushed.add(disks.getOrDefault(volume, volume)));
@@ -85,7 +85,7 @@ public final class LastShutdown {
         return lastRestart(cluster)
                 .filter(run -> run.getStartTime().toInstant().isAfter(before.at()))
                 .map(run -> "a restart of %s that ended at %s"
-                        .formatted(person(run), Moments.text(run.getEndTime().toInstant())));
+                        .formatted(person(run), TimeFormat.text(run.getEndTime().toInstant())));
     }
 
     /** The last run that brought the environment back. */

@@ -8,13 +8,13 @@ public final class LeftoverNames {
 
     private LeftoverNames() {}
 
-    public static String snapshot(String rootId) {
-        return Volumes.PREFIX + runMark(rootId);
+    public static String snapshot(String runId) {
+        return Volumes.PREFIX + runMark(runId);
     }
 
     /** Returns the part of a name that is unique to the run. */
-    public static String runMark(String rootId) {
-        String prefix = Origin.runPrefix(rootId);
+    public static String runMark(String runId) {
+        String prefix = Origin.runPrefix(runId);
         return prefix.substring(0, prefix.length() - 1);
     }
 }

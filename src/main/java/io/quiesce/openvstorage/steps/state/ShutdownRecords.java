@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 public final class ShutdownRecords {
 
     /** How many records are read. A cluster has few shutdowns, and rejected ones record no roles. */
-    private static final int MOST_READ = 50;
+    private static final int MAX_READ = 50;
 
     /** A machine or node that has been off for longer than this may be off on purpose. */
     private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
@@ -52,16 +52,16 @@ public final class ShutdownRecords {
         this.records = new RecordPerRun<>(memos, MemoKind.SHUTDOWN, leases, ShutdownRecord.EMPTY, ShutdownRecord.class);
     }
 
-    public ShutdownRecord of(String rootId) {
-        return withSkips(rootId, records.of(rootId));
+    public ShutdownRecord of(String runId) {
+        return withSkips(runId, records.of(runId));
     }
 
-    private ShutdownRecord withSkips(String rootId, ShutdownRecord stored) {
-        return stored.withLeftOut(List.copyOf(decisions.skipped(rootId, LEAVING_OUT)));
+    private ShutdownRecord withSkips(String runId, ShutdownRecord stored) {
+        return stored.withLeftOut(List.copyOf(decisions.skipped(runId, LEAVING_OUT)));
     }
 
-    public void change(String rootId, UnaryOperator<ShutdownRecord> change) {
-        records.change(rootId, change);
+    public void change(String runId, UnaryOperator<ShutdownRecord> change) {
+        records.change(runId, change);
     }
 
     /**
@@ -92,9 +92,9 @@ public final class ShutdownRecords {
     }
 
     private List<DatedShutdownRecord> latest(String cluster) {
-        return memos.latest(MemoKind.SHUTDOWN, cluster, MOST_READ).stream()
+        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
                 .map(row -> new DatedShutdownRecord(
-                        row.rootId(), row.madeAt(), withSkips(row.rootId(), records.read(row.body()))))
+                        row.runId(), row.madeAt(), withSkips(row.runId(), records.read(row.body()))))
                 .toList();
     }
 

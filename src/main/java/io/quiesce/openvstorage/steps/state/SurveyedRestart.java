@@ -23,6 +23,6 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
         if (!Originals.isOf(lease.runbook(), RESTART)) {
             return Set.of();
         }
-        return Set.copyOf(plans.of(lease.rootId(), SurveyedRestart.class).plan().known());
+        return Set.copyOf(plans.of(lease.runId(), SurveyedRestart.class).plan().known());
     }
 }

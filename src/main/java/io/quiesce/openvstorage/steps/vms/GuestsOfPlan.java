@@ -46,12 +46,12 @@ public final class GuestsOfPlan {
     }
 
     RunningGuests read(Assignment assignment) {
-        return read(plans.of(assignment.rootId(), SurveyedShutdown.class).plan(), assignment);
+        return read(plans.of(assignment.runId(), SurveyedShutdown.class).plan(), assignment);
     }
 
     RunningGuests read(ShutdownPlan plan, Assignment assignment) {
         return RunningGuests.read(
-                plan, decisions.skipped(assignment.rootId(), STEPS)::contains, assignment.runner(), fanOut);
+                plan, decisions.skipped(assignment.runId(), STEPS)::contains, assignment.runner(), fanOut);
     }
 
     /** Sends the request to each of these running machines. The nodes are handled in parallel. */

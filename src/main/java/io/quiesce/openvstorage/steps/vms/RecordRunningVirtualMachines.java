@@ -32,7 +32,7 @@ final class RecordRunningVirtualMachines implements Step {
             return Outcome.disturbed(
                     machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));
         }
-        records.change(assignment.rootId(), record -> record.withMachines(machines.asPlanned()));
+        records.change(assignment.runId(), record -> record.withMachines(machines.asPlanned()));
         return Outcome.done();
     }
 }

@@ -37,8 +37,7 @@ final class SampleVirtualMachines implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        ShutdownPlan plan =
-                plans.of(assignment.rootId(), SurveyedShutdown.class).plan();
+        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
         RunningGuests machines = guests.read(plan, assignment);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {

@@ -8,7 +8,7 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.vms.VirtualMachines;
-import io.quiesce.steps.hosts.StillThere;
+import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import java.util.Map;
@@ -27,23 +27,25 @@ final class StartVirtualMachines implements Step {
 
     private final ApprovedPlan plans;
     private final FanOut fanOut;
-    private final StillThere stillThere;
+    private final PresenceProbe presenceProbe;
 
-    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut, StillThere stillThere) {
+    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut, PresenceProbe presenceProbe) {
         this.plans = plans;
         this.fanOut = fanOut;
-        this.stillThere = stillThere;
+        this.presenceProbe = presenceProbe;
     }
 
     @Override
     public Outcome run(Assignment assignment) {
         GuestsToRestart machines = GuestsToRestart.of(
-                plans.of(assignment.rootId(), SurveyedRestart.class).plan());
+                plans.of(assignment.runId(), SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, String> problems = machines.start(
-                new VirtualMachines(assignment.runner()), fanOut, nodes -> stillThere.ask(nodes, assignment.runner()));
+                new VirtualMachines(assignment.runner()),
+                fanOut,
+                nodes -> presenceProbe.ask(nodes, assignment.runner()));
         return problems.isEmpty()
                 ? Outcome.done()
                 : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));

@@ -35,7 +35,7 @@ final class WaitForVirtualMachines implements Step {
     @Override
     public Outcome run(Assignment assignment) {
         GuestsToRestart machines = GuestsToRestart.of(
-                plans.of(assignment.rootId(), SurveyedRestart.class).plan());
+                plans.of(assignment.runId(), SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
         }

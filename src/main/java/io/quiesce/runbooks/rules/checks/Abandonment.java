@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ public final class Abandonment {
 
     private Abandonment() {}
 
-    public static Stream<Breach> ignored(Contents contents) {
+    public static Stream<Violation> ignored(Contents contents) {
         return contents.all()
                 .filter(phase -> !phase.isStartable())
                 .flatMap(phase -> contents.callsOf(phase).stream())
@@ -36,12 +36,12 @@ public final class Abandonment {
                         firstUncaught(contents, call).filter(any -> !isAskedFor(call) && goesOn(call)).stream());
     }
 
-    private static Optional<Breach> firstUncaught(Contents contents, Located<CallActivity> call) {
+    private static Optional<Violation> firstUncaught(Contents contents, Located<CallActivity> call) {
         Diagram phase = contents.called(call.element()).orElseThrow();
         return phase.ends()
                 .filter(end -> Outcomes.value(end).equals(Optional.of(ABANDONED)) && !isCaught(contents, call, end))
                 .findFirst()
-                .map(end -> call.breach(
+                .map(end -> call.violation(
                         Rule.ABANDONMENT_IGNORED,
                         "The run would go on after somebody has abandoned '%s', at its end %s."
                                 .formatted(phase.id(), end.getId()),

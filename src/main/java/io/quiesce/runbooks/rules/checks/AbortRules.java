@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
@@ -22,13 +22,13 @@ public final class AbortRules {
 
     private AbortRules() {}
 
-    public static Stream<Breach> secondHandler(Diagram runbook) {
+    public static Stream<Violation> secondHandler(Diagram runbook) {
         List<FlowNode> handlers =
                 runbook.all(FlowNode.class).filter(AbortRules::awaitsAbort).toList();
         return handlers.stream().flatMap(inner -> handlers.stream()
                 .filter(outer -> !outer.equals(inner) && encloses(runbook, outer, inner))
                 .limit(1)
-                .map(outer -> runbook.breach(
+                .map(outer -> runbook.violation(
                         Rule.SECOND_ABORT_HANDLER,
                         inner,
                         "It waits for the message 'Abort' while %s does too, and an abort reaches only one of them."

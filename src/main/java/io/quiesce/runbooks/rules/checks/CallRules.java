@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 
@@ -13,22 +13,22 @@ public final class CallRules {
 
     private CallRules() {}
 
-    public static Stream<Breach> noRunbook(Contents contents) {
+    public static Stream<Violation> noRunbook(Contents contents) {
         if (!contents.diagrams().isEmpty()
-                || !contents.read().breaches().isEmpty()
+                || !contents.read().violations().isEmpty()
                 || contents.files().isEmpty()) {
             return Stream.empty();
         }
         if (!contents.read().notExecutable().isEmpty()) {
             return contents.read().notExecutable().entrySet().stream()
-                    .map(process -> new Breach(
+                    .map(process -> new Violation(
                             process.getValue(),
                             process.getKey(),
                             Rule.NO_RUNBOOK,
                             "The process is not executable, so the engine only keeps its drawing.",
                             "Set 'Executable' of the process, or of its pool."));
         }
-        return Stream.of(new Breach(
+        return Stream.of(new Violation(
                 contents.files().get(0),
                 Rule.NO_RUNBOOK,
                 "There is no runbook in this deployment, and runbooks only use what is deployed with them: it would change"
@@ -36,12 +36,12 @@ public final class CallRules {
                 "Deploy it together with the runbook that uses it and everything else that the runbook uses."));
     }
 
-    public static Stream<Breach> uncalledPhase(Contents contents) {
+    public static Stream<Violation> uncalledPhase(Contents contents) {
         return contents.all()
                 .filter(diagram -> !contents.reached().contains(diagram.id()))
                 .filter(diagram -> !mayBeCalled(contents, diagram))
                 .map(
-                        diagram -> diagram.breach(
+                        diagram -> diagram.violation(
                                 Rule.UNCALLED_PHASE,
                                 diagram.process(),
                                 "No runbook of this deployment calls this phase, and a runbook only calls the version that was"
@@ -56,7 +56,7 @@ public final class CallRules {
                 .anyMatch(caller -> contents.reachedFrom(caller).contains(diagram));
     }
 
-    public static Stream<Breach> missingProcess(Contents contents) {
+    public static Stream<Violation> missingProcess(Contents contents) {
         return contents.calls()
                 .filter(call -> isMissing(contents, call.element()))
                 .map(call -> missingProcess(contents, call));
@@ -68,30 +68,30 @@ public final class CallRules {
                 && (called == null || !contents.read().mayHold(called));
     }
 
-    private static Breach missingProcess(Contents contents, Located<CallActivity> call) {
+    private static Violation missingProcess(Contents contents, Located<CallActivity> call) {
         String called = call.element().getCalledElement();
         if (called == null) {
-            return call.breach(
+            return call.violation(
                     Rule.MISSING_PROCESS,
                     "The call does not say which process it calls.",
                     "Set 'Called element' to the id of a process.");
         }
         if (contents.read().notExecutable().containsKey(called)) {
-            return call.breach(
+            return call.violation(
                     Rule.MISSING_PROCESS,
                     "The process '%s', which it calls, is not executable.".formatted(called),
                     "Set 'Executable' of that process, or of its pool.");
         }
-        return call.breach(
+        return call.violation(
                 Rule.MISSING_PROCESS,
                 "The process '%s', which it calls, is not in this deployment.".formatted(called),
                 "Add the file %s.bpmn to the deployment, or correct the id.".formatted(called));
     }
 
-    public static Stream<Breach> callBinding(Contents contents) {
+    public static Stream<Violation> callBinding(Contents contents) {
         return contents.calls()
                 .filter(call -> !"deployment".equals(call.element().getCamundaCalledElementBinding()))
-                .map(call -> call.breach(
+                .map(call -> call.violation(
                         Rule.CALL_BINDING,
                         "The call may get another version of '%s' than the one deployed with it."
                                 .formatted(call.element().getCalledElement()),

@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.command.FilledLine;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,20 +35,22 @@ final class CommandRules {
         this.contents = contents;
     }
 
-    Stream<Breach> breaches(GivenInputs given) {
+    Stream<Violation> violations(GivenInputs given) {
         if (!given.step().sendsCommand()) {
             return Stream.empty();
         }
         Map<String, String> constants = given.constants();
-        Stream<Breach> ofLines = LINES.stream().filter(constants::containsKey).flatMap(input -> {
-            String line = constants.getOrDefault(input, "");
-            contents.budget().spend((long) UNITS_PER_CHARACTER * line.length());
-            return changeAsRead(given, input, line).or(() -> valueAsCode(given, line)).stream();
-        });
+        Stream<Violation> ofLines = LINES.stream()
+                .filter(constants::containsKey)
+                .flatMap(input -> {
+                    String line = constants.getOrDefault(input, "");
+                    contents.budget().spend((long) UNITS_PER_CHARACTER * line.length());
+                    return changeAsRead(given, input, line).or(() -> valueAsCode(given, line)).stream();
+                });
         return Stream.concat(unanswered(given).stream(), ofLines);
     }
 
-    private static Optional<Breach> unanswered(GivenInputs given) {
+    private static Optional<Violation> unanswered(GivenInputs given) {
         String version =
                 given.where().element().getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "modelerTemplateVersion");
         boolean mustAnswer = version != null
@@ -58,14 +60,14 @@ final class CommandRules {
                 .input("acts")
                 .filter(acts -> mustAnswer && !given.texts().containsKey(acts))
                 .map(acts -> given.where()
-                        .breach(
+                        .violation(
                                 Rule.REFUSED_VALUE,
                                 "'%s' has no answer.".formatted(acts.label()),
                                 "Choose yes or no."));
     }
 
     /** A read-only command may run before the approval, and is sent again when its answer is lost. */
-    private static Optional<Breach> changeAsRead(GivenInputs given, String input, String line) {
+    private static Optional<Violation> changeAsRead(GivenInputs given, String input, String line) {
         boolean isChange = given.step().input("acts").isPresent()
                 ? "yes".equals(given.constants().get("acts"))
                 : given.step().destructive();
@@ -79,7 +81,7 @@ final class CommandRules {
                         .map(given::refused);
     }
 
-    private Optional<Breach> valueAsCode(GivenInputs given, String line) {
+    private Optional<Violation> valueAsCode(GivenInputs given, String line) {
         // the step's own check reports what is wrong with the line whatever its values are
         if (given.step().check().refusal(given.constants()).isPresent()) {
             return Optional.empty();

@@ -2,11 +2,11 @@ package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,16 +25,16 @@ public final class ErrorRules {
 
     private ErrorRules() {}
 
-    public static Stream<Breach> uncaughtError(Contents contents) {
+    public static Stream<Violation> uncaughtError(Contents contents) {
         return contents.elements(FlowNode.class).stream()
                 .filter(node -> contents.reached().contains(node.diagram().id()))
                 .flatMap(node -> uncaughtAt(contents, node.diagram(), node.element()));
     }
 
-    private static Stream<Breach> uncaughtAt(Contents contents, Diagram diagram, FlowNode node) {
+    private static Stream<Violation> uncaughtAt(Contents contents, Diagram diagram, FlowNode node) {
         return raisedBy(contents, node)
                 .filter(code -> !Caught.onTheWayUp(contents, diagram, node, event -> catches(event, code)))
-                .map(code -> diagram.breach(
+                .map(code -> diagram.violation(
                         Rule.UNCAUGHT_ERROR,
                         node,
                         "It may raise the error '%s', and nothing around it catches that: the run would stop with an incident."
@@ -43,7 +43,7 @@ public final class ErrorRules {
     }
 
     /** Skips an incomplete deployment, because a missing or unreadable process may raise any error. */
-    public static Stream<Breach> unknownError(Contents contents) {
+    public static Stream<Violation> unknownError(Contents contents) {
         if (!contents.isWhole()) {
             return Stream.empty();
         }
@@ -57,10 +57,10 @@ public final class ErrorRules {
                 .flatMap(event -> neverRaised(event, raised));
     }
 
-    private static Stream<Breach> neverRaised(Located<Event> event, Set<String> raised) {
+    private static Stream<Violation> neverRaised(Located<Event> event, Set<String> raised) {
         return codesOf(event.element())
                 .filter(code -> !raised.contains(code))
-                .map(code -> event.breach(
+                .map(code -> event.violation(
                         Rule.UNKNOWN_ERROR,
                         "It waits for the error '%s', which nothing raises.".formatted(code),
                         "Wait for one of %s.".formatted(String.join(", ", raised))));

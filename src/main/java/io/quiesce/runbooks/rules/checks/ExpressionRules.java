@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,45 +16,45 @@ public final class ExpressionRules {
 
     private ExpressionRules() {}
 
-    public static Stream<Breach> brokenExpression(Contents contents) {
-        List<Breach> breaches = new ArrayList<>();
+    public static Stream<Violation> brokenExpression(Contents contents) {
+        List<Violation> violations = new ArrayList<>();
         for (Diagram diagram : contents.diagrams().values()) {
             diagram.all(FlowElement.class)
                     .flatMap(element -> ofElement(diagram, element))
-                    .forEach(breaches::add);
+                    .forEach(violations::add);
             diagram.all(FlowElement.class)
                     .flatMap(element -> ofConditions(diagram, element))
-                    .forEach(breaches::add);
+                    .forEach(violations::add);
         }
         contents.read().roots().forEach((file, root) -> Expressions.childrenOf(root).stream()
                 .flatMap(element -> outsideFlow(file, element))
-                .forEach(breaches::add));
-        breaches.addAll(FeelRules.unreadable(contents));
-        return breaches.stream();
+                .forEach(violations::add));
+        violations.addAll(FeelRules.unreadable(contents));
+        return violations.stream();
     }
 
-    private static Stream<Breach> ofElement(Diagram diagram, FlowElement element) {
+    private static Stream<Violation> ofElement(Diagram diagram, FlowElement element) {
         return Stream.concat(Expressions.of(diagram, element).stream(), Expressions.ofMappings(element))
                 .flatMap(text -> ofExpression(diagram.file(), element.getId(), text));
     }
 
-    private static Stream<Breach> outsideFlow(String file, Element element) {
+    private static Stream<Violation> outsideFlow(String file, Element element) {
         return Expressions.ofAttributes(element).stream()
                 .flatMap(text -> ofExpression(file, element.getAttribute("id"), text));
     }
 
-    private static Stream<Breach> ofExpression(String file, String element, String text) {
+    private static Stream<Violation> ofExpression(String file, String element, String text) {
         Expressions.ParsedExpression read = Expressions.read(text);
         return Stream.concat(
                 read.violation().stream()
-                        .map(violation -> new Breach(
+                        .map(violation -> new Violation(
                                 file,
                                 element,
                                 Rule.FOREIGN_CODE,
                                 "The expression %s %s.".formatted(text, violation),
                                 "Compare variables only; what has to be computed is a step's work.")),
                 read.fault().stream()
-                        .map(fault -> new Breach(
+                        .map(fault -> new Violation(
                                 file,
                                 element,
                                 Rule.BROKEN_EXPRESSION,
@@ -63,12 +63,12 @@ public final class ExpressionRules {
     }
 
     /** A condition must be exactly one expression. Anything else yields a string, and the engine needs a boolean. */
-    private static Stream<Breach> ofConditions(Diagram diagram, FlowElement element) {
+    private static Stream<Violation> ofConditions(Diagram diagram, FlowElement element) {
         return Expressions.conditionsOf(element)
                 .filter(condition -> !Expressions.isScript(condition))
                 .map(condition -> condition.getTextContent().strip())
                 .filter(text -> Expressions.read(text).fault().isEmpty() && !Expressions.isOne(text))
-                .map(text -> diagram.breach(
+                .map(text -> diagram.violation(
                         Rule.BROKEN_EXPRESSION,
                         element,
                         "The condition '%s' is a text, neither true nor false.".formatted(text),

@@ -2,10 +2,10 @@ package io.quiesce.runbooks.rules.checks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runbooks.files.SizeCheck;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.ParsedForm;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,23 +28,23 @@ final class FeelRules {
 
     private FeelRules() {}
 
-    static List<Breach> unreadable(Contents contents) {
+    static List<Violation> unreadable(Contents contents) {
         // pay for all first, so that a refusal does not wait for the parser
         contents.forms().stream()
                 .flatMap(form -> form.fields().stream())
                 .flatMap(FeelRules::expressions)
                 .forEach(text -> contents.budget().spend(cost(text)));
-        List<Breach> breaches = new ArrayList<>();
+        List<Violation> violations = new ArrayList<>();
         for (ParsedForm form : contents.forms()) {
             form.fields().forEach(field -> expressions(field)
                     .filter(text -> !FEEL.parseExpression(text.substring(1)).isSuccess())
-                    .forEach(text -> breaches.add(form.breach(
+                    .forEach(text -> violations.add(form.violation(
                             Rule.BROKEN_EXPRESSION,
                             field,
                             "The FEEL expression '%s' cannot be read.".formatted(text),
                             "Correct it; FEEL compares by a single '='."))));
         }
-        return breaches;
+        return violations;
     }
 
     /** Whether a setting of a field is true whatever the variables are. */

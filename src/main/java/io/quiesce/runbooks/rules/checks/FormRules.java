@@ -3,12 +3,12 @@ package io.quiesce.runbooks.rules.checks;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Names;
 import io.quiesce.runbooks.files.ExtensionProperty;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.ParsedForm;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class FormRules {
     private static final Set<String> TYPED = Set.of("textarea", "textfield");
 
     /** The engine keeps a text in a column of 4000 characters. */
-    private static final int LONGEST = 3900;
+    private static final int MAX_LENGTH = 3900;
 
     private FormRules() {}
 
@@ -63,7 +63,7 @@ public final class FormRules {
         return Stream.concat(diagram.all(UserTask.class), startsByPeople).map(node -> FormUse.at(diagram, node));
     }
 
-    public static Stream<Breach> missingForm(Contents contents) {
+    public static Stream<Violation> missingForm(Contents contents) {
         return uses(contents)
                 .filter(use -> use.key() == null)
                 .filter(use -> use.ref() != null || needsForm(use.node()))
@@ -79,12 +79,12 @@ public final class FormRules {
     }
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
-    public static Stream<Breach> startFormMisfit(Contents contents) {
+    public static Stream<Violation> startFormMisfit(Contents contents) {
         return uses(contents).filter(use -> use.node() instanceof StartEvent).flatMap(use -> misfits(contents, use));
     }
 
     /** An editor may add fields, as long as no step uses the same name for something else. */
-    private static Stream<Breach> misfits(Contents contents, FormUse use) {
+    private static Stream<Violation> misfits(Contents contents, FormUse use) {
         RunbookStartVariables start =
                 contents.originals().startOf(use.diagram().id()).orElse(null);
         ParsedForm form = contents.form(use.ref()).orElse(null);
@@ -110,36 +110,36 @@ public final class FormRules {
         return problems.stream().map(problem -> FormSentences.startMisfit(use, problem));
     }
 
-    public static Stream<Breach> formReference(Contents contents) {
+    public static Stream<Violation> formReference(Contents contents) {
         return uses(contents)
                 .filter(use -> use.key() != null || (use.ref() != null && !"deployment".equals(use.binding())))
                 .map(FormSentences::looseReference);
     }
 
-    public static Stream<Breach> choicesNotOffered(Contents contents) {
+    public static Stream<Violation> choicesNotOffered(Contents contents) {
         return uses(contents)
                 .filter(use -> use.node() instanceof UserTask && needsForm(use.node()))
                 .flatMap(use -> choiceMisfits(contents, use).stream());
     }
 
-    private static List<Breach> choiceMisfits(Contents contents, FormUse use) {
+    private static List<Violation> choiceMisfits(Contents contents, FormUse use) {
         List<String> choices = DrawnQuestion.listProperty(use.node(), "choices");
         if (choices.isEmpty()) {
             return List.of(FormSentences.noChoices(use));
         }
-        List<Breach> breaches = new ArrayList<>();
+        List<Violation> violations = new ArrayList<>();
         for (String property : List.of("commentFor", "forceful")) {
             DrawnQuestion.listProperty(use.node(), property).stream()
                     .filter(word -> !choices.contains(word))
-                    .forEach(word -> breaches.add(FormSentences.unknownChoice(use, property, word, choices)));
+                    .forEach(word -> violations.add(FormSentences.unknownChoice(use, property, word, choices)));
         }
         contents.form(use.ref())
                 .flatMap(form -> optionMisfit(use, form, choices))
-                .ifPresent(breaches::add);
+                .ifPresent(violations::add);
         contents.form(use.ref())
                 .filter(form -> isDecisionLocked(contents, form, choices))
-                .ifPresent(form -> breaches.add(FormSentences.decisionLocked(use, form)));
-        return breaches;
+                .ifPresent(form -> violations.add(FormSentences.decisionLocked(use, form)));
+        return violations;
     }
 
     private static Stream<ParsedForm.SubmittedField> decisions(ParsedForm form) {
@@ -161,7 +161,7 @@ public final class FormRules {
     }
 
     /** Skips a form whose options come from a variable or an expression. They are known only at run time. */
-    private static Optional<Breach> optionMisfit(FormUse use, ParsedForm form, List<String> choices) {
+    private static Optional<Violation> optionMisfit(FormUse use, ParsedForm form, List<String> choices) {
         List<JsonNode> decisions =
                 decisions(form).map(ParsedForm.SubmittedField::field).toList();
         if (decisions.stream().anyMatch(field -> field.has("valuesKey") || field.has("valuesExpression"))) {
@@ -175,7 +175,7 @@ public final class FormRules {
         return Optional.of(FormSentences.otherOptions(use, form, offered, choices));
     }
 
-    public static Stream<Breach> fieldNotShown(ParsedForm form) {
+    public static Stream<Violation> fieldNotShown(ParsedForm form) {
         return form.fields().stream()
                 .filter(field -> !isShown(field))
                 .map(field -> FormSentences.fieldNotShown(form, field, FIELD_TYPES));
@@ -190,13 +190,13 @@ public final class FormRules {
         return field.path("type").asText();
     }
 
-    public static Stream<Breach> textWithoutLimit(ParsedForm form) {
+    public static Stream<Violation> textWithoutLimit(ParsedForm form) {
         return form.fields().stream()
                 .filter(field -> TYPED.contains(type(field)))
                 .filter(field -> {
                     int longest = field.path("validate").path("maxLength").asInt(Integer.MAX_VALUE);
-                    return longest < 1 || longest > LONGEST;
+                    return longest < 1 || longest > MAX_LENGTH;
                 })
-                .map(field -> FormSentences.textWithoutLimit(form, field, LONGEST));
+                .map(field -> FormSentences.textWithoutLimit(form, field, MAX_LENGTH));
     }
 }

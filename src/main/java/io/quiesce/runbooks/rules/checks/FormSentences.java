@@ -1,9 +1,9 @@
 package io.quiesce.runbooks.rules.checks;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.ParsedForm;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,29 +13,29 @@ final class FormSentences {
 
     private FormSentences() {}
 
-    static Breach noForm(FormUse use) {
-        return use.breach(
+    static Violation noForm(FormUse use) {
+        return use.violation(
                 Rule.MISSING_FORM,
                 "A person is shown no form here.",
                 "Choose 'Camunda Form' and the id of a form in the Modeler's group Forms.");
     }
 
-    static Breach formNotDeployed(FormUse use) {
-        return use.breach(
+    static Violation formNotDeployed(FormUse use) {
+        return use.violation(
                 Rule.MISSING_FORM,
                 "The form '%s' is not in this deployment.".formatted(use.ref()),
                 "Add the file %s.form to the deployment, or correct the id.".formatted(use.ref()));
     }
 
-    static Breach startMisfit(FormUse use, String problem) {
-        return use.breach(
+    static Violation startMisfit(FormUse use, String problem) {
+        return use.violation(
                 Rule.START_FORM_MISFIT,
                 problem + ".",
                 "Correct the keys of its fields, or choose the start form of the original.");
     }
 
-    static Breach looseReference(FormUse use) {
-        return use.breach(
+    static Violation looseReference(FormUse use) {
+        return use.violation(
                 Rule.FORM_REFERENCE,
                 use.key() != null
                         ? "The form is named by the key '%s', which depends on where its file lies."
@@ -45,8 +45,8 @@ final class FormSentences {
                 "Choose 'Camunda Form', the form's id, and the binding 'deployment'.");
     }
 
-    static Breach textWithoutLimit(ParsedForm form, JsonNode field, int longest) {
-        return form.breach(
+    static Violation textWithoutLimit(ParsedForm form, JsonNode field, int longest) {
+        return form.violation(
                 Rule.TEXT_WITHOUT_LIMIT,
                 field,
                 "A text of more than 4000 characters cannot be kept, and this field takes one.",
@@ -68,23 +68,23 @@ final class FormSentences {
         return "The form '%s' hands over '%s', which steps use for themselves".formatted(form.id(), key);
     }
 
-    static Breach noChoices(FormUse use) {
-        return use.breach(
+    static Violation noChoices(FormUse use) {
+        return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
                 "The property 'choices' is empty, and no answer would be taken.",
                 "List the answers in it, separated by commas.");
     }
 
-    static Breach unknownChoice(FormUse use, String property, String word, List<String> choices) {
-        return use.breach(
+    static Violation unknownChoice(FormUse use, String property, String word, List<String> choices) {
+        return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
                 "The property '%s' names '%s', which is none of the choices %s."
                         .formatted(property, word, String.join(", ", choices)),
                 "Correct the word, or add it to 'choices'.");
     }
 
-    static Breach otherOptions(FormUse use, ParsedForm form, Set<String> offered, List<String> choices) {
-        return use.breach(
+    static Violation otherOptions(FormUse use, ParsedForm form, Set<String> offered, List<String> choices) {
+        return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
                 offered.isEmpty()
                         ? "The form '%s' has no options for 'decision'; the task takes %s."
@@ -94,18 +94,18 @@ final class FormSentences {
                 "Give the field with the key 'decision' the same options as the task's property 'choices'.");
     }
 
-    static Breach decisionLocked(FormUse use, ParsedForm form) {
-        return use.breach(
+    static Violation decisionLocked(FormUse use, ParsedForm form) {
+        return use.violation(
                 Rule.CHOICES_NOT_OFFERED,
                 "In the form '%s', the field 'decision' is always read-only or always hidden, so nobody can choose."
                         .formatted(form.id()),
                 "Clear 'Read only' and 'Hide if' of the field, and of the groups around it.");
     }
 
-    static Breach fieldNotShown(ParsedForm form, JsonNode field, Set<String> types) {
+    static Violation fieldNotShown(ParsedForm form, JsonNode field, Set<String> types) {
         String type = field.path("type").asText();
         boolean isFrame = type.equals("iframe");
-        return form.breach(
+        return form.violation(
                 Rule.FIELD_NOT_SHOWN,
                 field,
                 "Tasklist cannot show a field of the type '%s'%s."

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -21,7 +21,7 @@ record FormUse(Diagram diagram, FlowNode node, @Nullable String ref, @Nullable S
                 diagram, start, start.getCamundaFormRef(), start.getCamundaFormRefBinding(), start.getCamundaFormKey());
     }
 
-    Breach breach(Rule rule, String problem, String remedy) {
-        return diagram.breach(rule, node, problem, remedy);
+    Violation violation(Rule rule, String problem, String remedy) {
+        return diagram.violation(rule, node, problem, remedy);
     }
 }

@@ -1,8 +1,8 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ public final class LeaseFirst {
     private LeaseFirst() {}
 
     /** A runbook that takes no lease at all breaks another rule. */
-    public static Stream<Breach> leaseNotFirst(Diagram diagram) {
+    public static Stream<Violation> leaseNotFirst(Diagram diagram) {
         Set<FlowNode> start = startOf(diagram);
         return Stream.concat(
                 start.stream().flatMap(node -> tooEarly(diagram, node)),
@@ -46,12 +46,12 @@ public final class LeaseFirst {
                 || Diagram.has(node, LinkEventDefinition.class);
     }
 
-    private static Stream<Breach> tooEarly(Diagram diagram, FlowNode node) {
+    private static Stream<Violation> tooEarly(Diagram diagram, FlowNode node) {
         if (ProcessRules.isTakeLease(node)) {
             return Stream.empty();
         }
         if (!onlyLeadsOn(node) && !(node instanceof SubProcess)) {
-            return Stream.of(diagram.breach(
+            return Stream.of(diagram.violation(
                     Rule.LEASE_NOT_FIRST,
                     node,
                     "A run comes to it without having taken the lease of the cluster.",
@@ -59,7 +59,7 @@ public final class LeaseFirst {
                             .formatted(diagram.id())));
         }
         return node.isCamundaAsyncBefore() || node.isCamundaAsyncAfter()
-                ? Stream.of(diagram.breach(
+                ? Stream.of(diagram.violation(
                         Rule.LEASE_NOT_FIRST,
                         node,
                         "It is asynchronous, so that a run has begun before Take lease can refuse it.",
@@ -68,13 +68,13 @@ public final class LeaseFirst {
     }
 
     /** Reports each task where a run would take the lease a second time. */
-    private static Stream<Breach> secondLeases(Diagram diagram, FlowNode lease) {
+    private static Stream<Violation> secondLeases(Diagram diagram, FlowNode lease) {
         Set<FlowNode> later = diagram.laterThan(lease);
         return diagram.all(ServiceTask.class)
                 .filter(ProcessRules::isTakeLease)
                 .filter(task -> later.contains(task)
                         || diagram.scopesAround(task).stream().anyMatch(later::contains))
-                .map(task -> diagram.breach(
+                .map(task -> diagram.violation(
                         Rule.LEASE_NOT_FIRST,
                         task,
                         "A run comes to it when it holds the cluster already, and is refused.",

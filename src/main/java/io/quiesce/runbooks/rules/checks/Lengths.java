@@ -1,13 +1,13 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.ParsedForm;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.StepTask;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -29,23 +29,23 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the texts of an element fit their database columns. Otherwise a run would stop there. */
-public record Lengths(String file, String elementId, List<Breach> breaches) {
+public record Lengths(String file, String elementId, List<Violation> violations) {
 
     private static final Pattern EXPRESSION = Pattern.compile("[$#]\\{[^}]*}");
 
     /** The engine appends this suffix to the id of a multi-instance activity. */
     private static final String REPEATED = "#multiInstanceBody";
 
-    public static Stream<Breach> textTooLong(Contents contents) {
-        List<Breach> breaches = new ArrayList<>();
-        contents.files().forEach(file -> new Lengths(file, "", breaches).check(StoredTextKind.FILE_NAME, file));
-        contents.all().forEach(diagram -> new Lengths(diagram.file(), diagram.id(), breaches)
+    public static Stream<Violation> textTooLong(Contents contents) {
+        List<Violation> violations = new ArrayList<>();
+        contents.files().forEach(file -> new Lengths(file, "", violations).check(StoredTextKind.FILE_NAME, file));
+        contents.all().forEach(diagram -> new Lengths(diagram.file(), diagram.id(), violations)
                 .checkProcess(diagram.process()));
         for (Located<FlowElement> at : contents.elements(FlowElement.class)) {
-            new Lengths(at.diagram().file(), at.element().getId(), breaches).checkElement(contents, at.element());
+            new Lengths(at.diagram().file(), at.element().getId(), violations).checkElement(contents, at.element());
         }
-        contents.forms().forEach(form -> new Lengths(form.file(), form.id(), breaches).checkForm(form));
-        return breaches.stream().distinct();
+        contents.forms().forEach(form -> new Lengths(form.file(), form.id(), violations).checkForm(form));
+        return violations.stream().distinct();
     }
 
     private void check(StoredTextKind kind, @Nullable String text) {
@@ -54,7 +54,7 @@ public record Lengths(String file, String elementId, List<Breach> breaches) {
         if (length > kind.longest()) {
             String problem = "The %s has %d characters, and the database keeps %d."
                     .formatted(kind.label(), length, kind.longest());
-            breaches.add(new Breach(file, elementId, Rule.TEXT_TOO_LONG, problem, "Shorten it."));
+            violations.add(new Violation(file, elementId, Rule.TEXT_TOO_LONG, problem, "Shorten it."));
         }
     }
 

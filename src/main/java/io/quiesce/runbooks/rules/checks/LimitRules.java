@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.runbooks.files.LimitExceeded;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.HashSet;
 import java.util.Locale;
@@ -30,26 +30,26 @@ public final class LimitRules {
         this.contents = contents;
     }
 
-    public static Breach breach(LimitExceeded excess) {
-        return new Breach(
+    public static Violation violation(LimitExceeded excess) {
+        return new Violation(
                 excess.file(), Rule.LIMIT_EXCEEDED, String.valueOf(excess.getMessage()), LimitExceeded.REMEDY);
     }
 
-    public static Breach tooMuchWork() {
-        return new Breach(
+    public static Violation tooMuchWork() {
+        return new Violation(
                 "the deployment",
                 Rule.LIMIT_EXCEEDED,
                 "Checking it exceeds the limit of %s units of work.".formatted(number(WorkBudget.MAX_UNITS)),
                 LimitExceeded.REMEDY);
     }
 
-    public static Optional<Breach> expansion(Contents contents) {
+    public static Optional<Violation> expansion(Contents contents) {
         LimitRules rules = new LimitRules(contents);
         for (Diagram runbook : contents.all().filter(Diagram::isStartable).toList()) {
             Optional<String> limit = rules.expand(runbook, 1);
             if (limit.isPresent()) {
                 String problem = "With each call replaced by its process, it exceeds the limit of %s.";
-                return Optional.of(runbook.breach(
+                return Optional.of(runbook.violation(
                         Rule.LIMIT_EXCEEDED, runbook.process(), problem.formatted(limit.get()), LimitExceeded.REMEDY));
             }
         }

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.runbooks.rules.model.AllowedMarkup;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Expressions;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,17 +25,17 @@ public final class MarkupRules {
             Set.of("definitions", "collaboration", "process", "subProcess", "transaction", "adHocSubProcess");
 
     private final String file;
-    private final List<Breach> breaches = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
 
     private MarkupRules(String file) {
         this.file = file;
     }
 
-    public static Stream<Breach> foreignCode(Contents contents) {
+    public static Stream<Violation> foreignCode(Contents contents) {
         return contents.read().roots().entrySet().stream().flatMap(root -> {
             MarkupRules rules = new MarkupRules(root.getKey());
             rules.check(root.getValue(), "", false);
-            return rules.breaches.stream();
+            return rules.violations.stream();
         });
     }
 
@@ -69,7 +69,7 @@ public final class MarkupRules {
     }
 
     private void refuse(String owner, String what) {
-        breaches.add(new Breach(
+        violations.add(new Violation(
                 file,
                 owner,
                 Rule.FOREIGN_CODE,

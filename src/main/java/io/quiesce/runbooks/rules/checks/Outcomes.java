@@ -3,11 +3,11 @@ package io.quiesce.runbooks.rules.checks;
 import static io.quiesce.runbooks.rules.model.Expressions.quotes;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,14 +31,14 @@ public final class Outcomes {
 
     private Outcomes() {}
 
-    public static Stream<Breach> unknownOutcome(Contents contents) {
+    public static Stream<Violation> unknownOutcome(Contents contents) {
         return contents.all()
                 // the outcome of a runbook is simply the id of its end event
                 .filter(diagram -> !diagram.isStartable())
                 .flatMap(phase -> unknownOutcomes(contents, phase));
     }
 
-    private static Stream<Breach> unknownOutcomes(Contents contents, Diagram diagram) {
+    private static Stream<Violation> unknownOutcomes(Contents contents, Diagram diagram) {
         boolean setsUsual = diagram.ends().anyMatch(end -> isUnderstood(end, List.of()));
         List<List<String>> readers = contents.callsOf(diagram).stream()
                 .map(Outcomes::readers)
@@ -48,7 +48,7 @@ public final class Outcomes {
         return diagram.ends()
                 .filter(end -> !Diagram.has(end, ErrorEventDefinition.class))
                 .filter(end -> !readers.stream().allMatch(texts -> isUnderstood(end, texts)))
-                .map(end -> diagram.breach(
+                .map(end -> diagram.violation(
                         Rule.UNKNOWN_OUTCOME,
                         end,
                         problem(value(end)),

@@ -5,7 +5,6 @@ import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.FactSyntax;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
@@ -13,6 +12,7 @@ import io.quiesce.runbooks.rules.model.GivenInputs;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.StepTask;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashSet;
@@ -26,15 +26,15 @@ import java.util.stream.Stream;
 public final class ParameterRules {
 
     private static final String DRAIN_LIMIT = "drainLimit";
-    private static final Duration LONGEST_DRAIN = Duration.ofDays(7);
+    private static final Duration MAX_DRAIN = Duration.ofDays(7);
 
     private ParameterRules() {}
 
-    public static Stream<Breach> unknownParameter(StepTask use) {
+    public static Stream<Violation> unknownParameter(StepTask use) {
         List<String> known = use.step().inputs().stream().map(StepInput::name).toList();
         return Diagram.inputs(use.task()).keySet().stream()
                 .filter(name -> !known.contains(name))
-                .map(name -> use.breach(
+                .map(name -> use.violation(
                         Rule.UNKNOWN_PARAMETER,
                         "The step '%s' knows no parameter '%s'; it knows %s."
                                 .formatted(
@@ -42,7 +42,7 @@ public final class ParameterRules {
                         "Remove it or correct its name."));
     }
 
-    public static Stream<Breach> refusedValue(Contents contents) {
+    public static Stream<Violation> refusedValue(Contents contents) {
         InputRule ofOne =
                 (diagram, input, value) -> input.refusal(value).or(() -> takenName(contents, input, value.strip()));
         CommandRules commands = new CommandRules(contents);
@@ -51,14 +51,14 @@ public final class ParameterRules {
                         GivenInputs.in(contents).flatMap(given -> Stream.of(
                                         expressionsInCall(given),
                                         given.step().check().refusal(given.constants()).map(given::refused).stream(),
-                                        commands.breaches(given))
+                                        commands.violations(given))
                                 .flatMap(Function.identity())),
                         drainLimits(contents).map(input -> GivenInputs.refused(input.where(), input.why())))
                 .flatMap(Function.identity());
     }
 
     /** A step reads the inputs of a call as they are written, so the value of an expression would never reach it. */
-    private static Stream<Breach> expressionsInCall(GivenInputs given) {
+    private static Stream<Violation> expressionsInCall(GivenInputs given) {
         return given.texts().entrySet().stream()
                 .filter(text -> given.isOfCall() && !Expressions.isPlain(text.getValue()))
                 .filter(text -> text.getKey().refusal(text.getValue()).isEmpty())
@@ -85,14 +85,14 @@ public final class ParameterRules {
                 .map(given -> new RefusedInput(
                         given.where(),
                         "'%s' is '%s', expected more than nothing and %d days at the most"
-                                .formatted(DRAIN_LIMIT, given.value(), LONGEST_DRAIN.toDays())))
+                                .formatted(DRAIN_LIMIT, given.value(), MAX_DRAIN.toDays())))
                 .distinct();
     }
 
     private static boolean isOutOfRange(String value) {
         try {
             Duration limit = Duration.parse(value);
-            return limit.isNegative() || limit.isZero() || limit.compareTo(LONGEST_DRAIN) > 0;
+            return limit.isNegative() || limit.isZero() || limit.compareTo(MAX_DRAIN) > 0;
         } catch (DateTimeParseException other) {
             // the check of the step or timer that reads the value reports a malformed duration
             return false;
@@ -100,10 +100,10 @@ public final class ParameterRules {
     }
 
     /** The run's cluster is not known yet, so it is enough that one possible cluster has the selected nodes. */
-    public static Stream<Breach> unknownNodes(Contents contents) {
+    public static Stream<Violation> unknownNodes(Contents contents) {
         return refusedInputs(contents, (diagram, input, value) -> selectsNothing(contents, diagram, input, value))
-                .map(given ->
-                        given.where().breach(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
+                .map(given -> given.where()
+                        .violation(Rule.UNKNOWN_NODES, given.why(), "Select nodes that the inventory has."));
     }
 
     /** Skips the inventory check if no cluster has the runbook's stack. That runbook cannot be started anyway. */

@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.runbooks.files.ExtensionProperty;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.transcript.decisions.Question;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,11 +20,11 @@ public final class ProcessRules {
 
     private ProcessRules() {}
 
-    public static Stream<Breach> startablePhase(Contents contents) {
+    public static Stream<Violation> startablePhase(Contents contents) {
         return contents.all()
                 .filter(Diagram::isStartable)
                 .filter(diagram -> !takesLease(diagram))
-                .map(diagram -> diagram.breach(
+                .map(diagram -> diagram.violation(
                         Rule.STARTABLE_PHASE,
                         diagram.process(),
                         "The process can be started by people and takes no lease.",
@@ -32,11 +32,11 @@ public final class ProcessRules {
                                 + " phase that others call."));
     }
 
-    public static Stream<Breach> unknownRunbook(Contents contents) {
+    public static Stream<Violation> unknownRunbook(Contents contents) {
         return contents.all()
                 .filter(ProcessRules::isRunbook)
                 .filter(diagram -> contents.originals().of(diagram.id()).isEmpty())
-                .map(diagram -> diagram.breach(
+                .map(diagram -> diagram.violation(
                         Rule.UNKNOWN_RUNBOOK,
                         diagram.process(),
                         "By its id the process is no runbook that comes with Quiesce, no copy of one, and for no other stack of the inventory.",
@@ -61,23 +61,23 @@ public final class ProcessRules {
                 && Diagram.bean(task).filter(Contents.TAKE_LEASE::equals).isPresent();
     }
 
-    public static Stream<Breach> historyTimeToLive(Contents contents) {
+    public static Stream<Violation> historyTimeToLive(Contents contents) {
         return contents.all()
                 .filter(diagram -> isBlank(diagram.process().getCamundaHistoryTimeToLiveString()))
-                .map(diagram -> diagram.breach(
+                .map(diagram -> diagram.violation(
                         Rule.HISTORY_TIME_TO_LIVE,
                         diagram.process(),
                         "The process does not say how long its history is kept.",
                         "Set 'History cleanup: time to live' of the process, such as P180D."));
     }
 
-    public static Stream<Breach> decisionNotLocal(Contents contents) {
+    public static Stream<Violation> decisionNotLocal(Contents contents) {
         return contents.elements(UserTask.class).stream()
                 .filter(task -> ExtensionProperty.of(task.element(), "choices").isPresent())
                 .flatMap(ProcessRules::missingLocals);
     }
 
-    public static Stream<Breach> questionMisfit(Contents contents) {
+    public static Stream<Violation> questionMisfit(Contents contents) {
         return contents.elements(UserTask.class).stream()
                 .flatMap(task -> ExtensionProperty.filled(task.element(), Question.PROPERTY)
                         .flatMap(declared -> Question.refusal(
@@ -85,17 +85,17 @@ public final class ProcessRules {
                                 declared,
                                 DrawnQuestion.of(task.element()).choices()))
                         .map(
-                                problem -> task.breach(
+                                problem -> task.violation(
                                         Rule.QUESTION_MISFIT,
                                         problem,
                                         "Set the property questionType to the question that the task asks, or to custom for a question of your own."))
                         .stream());
     }
 
-    private static Stream<Breach> missingLocals(Located<UserTask> task) {
+    private static Stream<Violation> missingLocals(Located<UserTask> task) {
         return Stream.of("decision", "comment")
                 .filter(variable -> !Diagram.inputs(task.element()).containsKey(variable))
-                .map(variable -> task.breach(
+                .map(variable -> task.violation(
                         Rule.DECISION_NOT_LOCAL,
                         "The task has choices, but no '%s' of its own, so that it would read the answer of an earlier task."
                                 .formatted(variable),

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.ReadFiles;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -101,18 +101,18 @@ public record ReviewedException(String file, String element, String name, Rule r
         return diagram.all(FlowElement.class).filter(ends::contains);
     }
 
-    public boolean allows(Breach breach) {
-        return breach.rule() == rule && breach.isAt(file, element);
+    public boolean allows(Violation violation) {
+        return violation.rule() == rule && violation.isAt(file, element);
     }
 
     /** Reports annotations that look like an exception but are not a valid one. */
-    public static Stream<Breach> broken(Diagram diagram) {
+    public static Stream<Violation> broken(Diagram diagram) {
         List<String> rules = POSSIBLE.stream().map(Rule::id).toList();
         return annotations(diagram)
                 // a file may hold several processes
                 .filter(annotation -> diagram.process().equals(processOf(annotation)))
                 .filter(annotation -> of(diagram, annotation).isEmpty())
-                .map(annotation -> diagram.breach(
+                .map(annotation -> diagram.violation(
                         Rule.BROKEN_EXCEPTION,
                         annotation,
                         "The text '%s' names no rule that has exceptions, or no reason, or is connected with no element."

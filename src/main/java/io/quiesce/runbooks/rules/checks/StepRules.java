@@ -1,9 +1,9 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
@@ -14,10 +14,10 @@ public final class StepRules {
 
     private StepRules() {}
 
-    public static Stream<Breach> unknownStep(Contents contents) {
+    public static Stream<Violation> unknownStep(Contents contents) {
         return contents.elements(ServiceTask.class).stream()
                 .filter(task -> contents.step(task.element()).isEmpty())
-                .map(task -> task.breach(Rule.UNKNOWN_STEP, problem(task.element()), TEMPLATE));
+                .map(task -> task.violation(Rule.UNKNOWN_STEP, problem(task.element()), TEMPLATE));
     }
 
     private static String problem(ServiceTask task) {
@@ -29,16 +29,16 @@ public final class StepRules {
                                 .formatted(task.getCamundaDelegateExpression()));
     }
 
-    public static Stream<Breach> asyncBefore(Contents contents) {
+    public static Stream<Violation> asyncBefore(Contents contents) {
         return contents.stepTasks()
                 .filter(use ->
                         use.task().isCamundaAsyncBefore() == use.step().bean().equals(Contents.TAKE_LEASE))
                 .map(use -> use.task().isCamundaAsyncBefore()
-                        ? use.breach(
+                        ? use.violation(
                                 Rule.ASYNC_BEFORE,
                                 "Take lease is asynchronous, so that whoever starts a run is not told that it is refused.",
                                 "Clear 'Asynchronous before'.")
-                        : use.breach(
+                        : use.violation(
                                 Rule.ASYNC_BEFORE,
                                 "The step runs in the transaction of what is before it, which is undone and done again"
                                         + " when the step cannot begin.",

@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.rules.checks;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,22 +29,22 @@ public final class Timers {
 
     private Timers() {}
 
-    public static Stream<Breach> brokenTimer(Contents contents) {
+    public static Stream<Violation> brokenTimer(Contents contents) {
         FixedValues values = new FixedValues(contents);
-        List<Breach> breaches = new ArrayList<>();
+        List<Violation> violations = new ArrayList<>();
         for (Located<Event> event : contents.elements(Event.class)) {
             Diagram.definitions(event.element(), TimerEventDefinition.class)
                     .flatMap(Timers::timesOf)
                     .flatMap(time -> unreadable(values, event, time))
-                    .forEach(breaches::add);
+                    .forEach(violations::add);
         }
-        return breaches.stream();
+        return violations.stream();
     }
 
     /** The time may be a variable, which has its value from a parameter or a call. */
-    private static Stream<Breach> unreadable(FixedValues values, Located<Event> event, Time time) {
+    private static Stream<Violation> unreadable(FixedValues values, Located<Event> event, Time time) {
         if (time.isUnreadable(time.text())) {
-            return Stream.of(event.breach(Rule.BROKEN_TIMER, time.problem(), time.remedy()));
+            return Stream.of(event.violation(Rule.BROKEN_TIMER, time.problem(), time.remedy()));
         }
         String variable = Expressions.soleName(time.text()).orElse(null);
         if (variable == null) {
@@ -55,7 +55,7 @@ public final class Timers {
                 .map(given -> {
                     String problem = "'%s' is '%s', and a timer that it is meant for cannot read that as a %s."
                             .formatted(variable, given.value(), time.kind());
-                    return given.where().breach(Rule.BROKEN_TIMER, problem, time.remedy());
+                    return given.where().violation(Rule.BROKEN_TIMER, problem, time.remedy());
                 });
     }
 

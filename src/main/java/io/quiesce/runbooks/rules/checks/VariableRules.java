@@ -1,11 +1,11 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.runbooks.rules.checks.Variables.Use;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Located;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,46 +16,46 @@ public final class VariableRules {
 
     private VariableRules() {}
 
-    public static Stream<Breach> undefinedVariable(Contents contents) {
-        List<Breach> breaches = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
+    public static Stream<Violation> undefinedVariable(Contents contents) {
+        List<Violation> violations = unsetReads(contents, Rule.UNDEFINED_VARIABLE);
         for (Diagram called : contents.all().toList()) {
             Variables variables = new Variables(contents, called);
-            contents.callsOf(called).forEach(call -> breaches.addAll(neverSet(variables, call, called)));
+            contents.callsOf(called).forEach(call -> violations.addAll(neverSet(variables, call, called)));
         }
-        return breaches.stream();
+        return violations.stream();
     }
 
-    private static List<Breach> neverSet(Variables variables, Located<CallActivity> call, Diagram called) {
+    private static List<Violation> neverSet(Variables variables, Located<CallActivity> call, Diagram called) {
         return Variables.takenBack(call.element())
                 .filter(name -> !variables.isKnownAtEnd(name, call.element()))
-                .map(name -> call.breach(
+                .map(name -> call.violation(
                         Rule.UNDEFINED_VARIABLE,
                         "The call takes '%s' back, which %s never sets.".formatted(name, called.id()),
                         "Correct its name in the 'Out mapping', or have the called process set it."))
                 .toList();
     }
 
-    public static Stream<Breach> missingParameter(Contents contents) {
+    public static Stream<Violation> missingParameter(Contents contents) {
         return unsetReads(contents, Rule.MISSING_PARAMETER).stream();
     }
 
     /** Skips phases that no runbook calls, because the variables that they would receive are unknown. */
-    private static List<Breach> unsetReads(Contents contents, Rule rule) {
-        List<Breach> breaches = new ArrayList<>();
+    private static List<Violation> unsetReads(Contents contents, Rule rule) {
+        List<Violation> violations = new ArrayList<>();
         for (Diagram diagram : contents.diagrams().values()) {
             if (contents.reached().contains(diagram.id())) {
                 Variables variables = new Variables(contents, diagram);
 
                 variables.fromOutside().stream()
                         .filter(use -> use.rule() == rule)
-                        .forEach(use -> breaches(diagram, variables, contents.callsOf(diagram), use)
-                                .forEach(breaches::add));
+                        .forEach(use -> violations(diagram, variables, contents.callsOf(diagram), use)
+                                .forEach(violations::add));
             }
         }
-        return breaches;
+        return violations;
     }
 
-    private static Stream<Breach> breaches(
+    private static Stream<Violation> violations(
             Diagram diagram, Variables variables, List<Located<CallActivity>> calls, Use use) {
         List<Located<CallActivity>> without = calls.stream()
                 .filter(call -> !Variables.handsOver(call.element(), use.variable()))
@@ -70,20 +70,20 @@ public final class VariableRules {
             return Stream.empty();
         }
         return without.stream()
-                .map(call -> call.breach(
+                .map(call -> call.violation(
                         use.rule(),
                         "The call does not hand over '%s', which %s reads.".formatted(use.variable(), diagram.id()),
                         "Add an 'In mapping' to '%s'.".formatted(use.variable())));
     }
 
-    private static Breach setByNothing(Diagram diagram, Use use) {
+    private static Violation setByNothing(Diagram diagram, Use use) {
         return use.rule() == Rule.MISSING_PARAMETER
-                ? diagram.breach(
+                ? diagram.violation(
                         use.rule(),
                         use.element(),
                         "The step needs '%s', and nothing gives it.".formatted(use.variable()),
                         "Give it as an input parameter, or hand the variable over.")
-                : diagram.breach(
+                : diagram.violation(
                         use.rule(),
                         use.element(),
                         "The variable '%s' is read, and nothing sets it.".formatted(use.variable()),

@@ -2,10 +2,10 @@ package io.quiesce.runbooks.rules.checks;
 
 import static io.quiesce.runbooks.rules.model.Diagram.has;
 
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,23 +46,23 @@ public final class WaitRules {
 
     private WaitRules() {}
 
-    public static Stream<Breach> endlessWait(Diagram diagram) {
-        List<Breach> breaches = new ArrayList<>();
+    public static Stream<Violation> endlessWait(Diagram diagram) {
+        List<Violation> violations = new ArrayList<>();
         Set<ModelElementInstance> reportedScopes = new HashSet<>();
         for (FlowNode node : diagram.all(FlowNode.class).toList()) {
             if (waitsForAnEvent(node) && !hasLimit(diagram, node)) {
-                breaches.add(breach(diagram, node, ENDLESS_EVENT));
+                violations.add(violation(diagram, node, ENDLESS_EVENT));
                 reportedScopes.add(node.getParentElement());
             }
         }
         loops(diagram)
                 .filter(timer -> !reportedScopes.contains(timer.getParentElement()))
-                .forEach(timer -> breaches.add(breach(diagram, timer, ENDLESS_LOOP)));
-        return breaches.stream();
+                .forEach(timer -> violations.add(violation(diagram, timer, ENDLESS_LOOP)));
+        return violations.stream();
     }
 
-    private static Breach breach(Diagram diagram, FlowNode node, String problem) {
-        return diagram.breach(
+    private static Violation violation(Diagram diagram, FlowNode node, String problem) {
+        return diagram.violation(
                 Rule.ENDLESS_WAIT,
                 node,
                 problem,

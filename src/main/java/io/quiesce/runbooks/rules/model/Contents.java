@@ -117,9 +117,9 @@ public record Contents(
         return tasksWithin(diagram, node).flatMap(task -> step(task).stream());
     }
 
-    public static Stream<Breach> tenant(Contents contents) {
+    public static Stream<Violation> tenant(Contents contents) {
         return contents.submission().tenant().stream()
-                .map(tenant -> new Breach(
+                .map(tenant -> new Violation(
                         "the deployment",
                         Rule.TENANT_GIVEN,
                         "It is for the tenant '%s', and nobody could start its runbooks.".formatted(tenant),
@@ -199,7 +199,7 @@ public record Contents(
 
     /** Whether each file could be read, and each process that is called is there. */
     public boolean isWhole() {
-        return read.breaches().isEmpty()
+        return read.violations().isEmpty()
                 && calls().allMatch(call -> called(call.element()).isPresent());
     }
 

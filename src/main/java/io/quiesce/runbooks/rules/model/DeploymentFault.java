@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
  *
  * @param places at least one breach, all with the same problem
  */
-public record DeploymentFault(List<Breach> places) {
+public record DeploymentFault(List<Violation> places) {
 
     public DeploymentFault {
         places = List.copyOf(places);
     }
 
     /** Groups the breaches that have the same rule, problem and remedy. Keeps their order. */
-    public static List<DeploymentFault> behind(List<Breach> breaches) {
-        Map<List<Object>, List<Breach>> byCause = breaches.stream()
+    public static List<DeploymentFault> behind(List<Violation> violations) {
+        Map<List<Object>, List<Violation>> byCause = violations.stream()
                 .collect(Collectors.groupingBy(
-                        breach -> List.of(breach.rule(), breach.problem(), breach.remedy()),
+                        violation -> List.of(violation.rule(), violation.problem(), violation.remedy()),
                         LinkedHashMap::new,
                         Collectors.toList()));
         return byCause.values().stream().map(DeploymentFault::new).toList();
@@ -30,7 +30,7 @@ public record DeploymentFault(List<Breach> places) {
 
     /** Describes the fault to the editor, in one line. */
     public String sentence() {
-        Breach first = places.get(0);
+        Violation first = places.get(0);
         return "%s [%s]: %s %s"
                 .formatted(where(), first.rule().id(), first.problem(), first.remedy())
                 .strip();
@@ -38,7 +38,7 @@ public record DeploymentFault(List<Breach> places) {
 
     private String where() {
         Map<String, String> byFile = new LinkedHashMap<>();
-        for (Breach place : new LinkedHashSet<>(places)) {
+        for (Violation place : new LinkedHashSet<>(places)) {
             String soFar = byFile.getOrDefault(place.file(), place.file());
             byFile.put(place.file(), place.element().isEmpty() ? soFar : soFar + ", " + place.element());
         }

@@ -332,7 +332,7 @@ public final class Diagram {
         return !event.getChildElementsByType(definition).isEmpty();
     }
 
-    public Breach breach(Rule rule, BaseElement element, String problem, String remedy) {
-        return new Breach(file, element.getId(), rule, problem, remedy);
+    public Violation violation(Rule rule, BaseElement element, String problem, String remedy) {
+        return new Violation(file, element.getId(), rule, problem, remedy);
     }
 }

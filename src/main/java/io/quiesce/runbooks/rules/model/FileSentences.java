@@ -9,8 +9,8 @@ final class FileSentences {
 
     private FileSentences() {}
 
-    static Breach foreignEngine(String file, String engine) {
-        return new Breach(
+    static Violation foreignEngine(String file, String engine) {
+        return new Violation(
                 file,
                 Rule.UNREADABLE_FILE,
                 "The diagram is made for %s, and this engine reads nothing of its steps, forms and settings."
@@ -18,25 +18,25 @@ final class FileSentences {
                 "Draw it in Camunda Modeler as a diagram for Camunda 7.");
     }
 
-    static Breach documentType(String file) {
-        return new Breach(
+    static Violation documentType(String file) {
+        return new Violation(
                 file,
                 Rule.UNREADABLE_FILE,
                 "It has a document type (<!DOCTYPE …>), which could make Quiesce load other files.",
                 "Delete the document type.");
     }
 
-    static Breach noDiagram(String file, RuntimeException broken) {
-        return new Breach(file, Rule.UNREADABLE_FILE, "This is no BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
+    static Violation noDiagram(String file, RuntimeException broken) {
+        return new Violation(file, Rule.UNREADABLE_FILE, "This is no BPMN diagram: " + causeOf(broken) + ".", SAVE_IT);
     }
 
-    static Breach processWithoutId(String file) {
-        return new Breach(
+    static Violation processWithoutId(String file) {
+        return new Violation(
                 file, Rule.UNREADABLE_FILE, "There is a process without an id.", "Give it an id in Camunda Modeler.");
     }
 
-    static Breach executableUnsaid(String file, String id) {
-        return new Breach(
+    static Violation executableUnsaid(String file, String id) {
+        return new Violation(
                 file,
                 id,
                 Rule.UNREADABLE_FILE,
@@ -46,8 +46,8 @@ final class FileSentences {
                         + " clear it again.");
     }
 
-    static Breach duplicateProcess(String file, String id, String otherFile) {
-        return new Breach(
+    static Violation duplicateProcess(String file, String id, String otherFile) {
+        return new Violation(
                 file,
                 id,
                 Rule.UNREADABLE_FILE,
@@ -55,17 +55,18 @@ final class FileSentences {
                 "Leave one of them out, or give one another id.");
     }
 
-    static Breach elementsWithoutId(String file, String id) {
-        return new Breach(file, id, Rule.UNREADABLE_FILE, "There are elements without an id in this process.", SAVE_IT);
+    static Violation elementsWithoutId(String file, String id) {
+        return new Violation(
+                file, id, Rule.UNREADABLE_FILE, "There are elements without an id in this process.", SAVE_IT);
     }
 
-    static Breach formWithoutId(String file) {
-        return new Breach(
+    static Violation formWithoutId(String file) {
+        return new Violation(
                 file, Rule.UNREADABLE_FILE, "This is no form with an id.", "Create it with Camunda Modeler as a form.");
     }
 
-    static Breach noForm(String file, JsonProcessingException broken) {
-        return new Breach(
+    static Violation noForm(String file, JsonProcessingException broken) {
+        return new Violation(
                 file,
                 Rule.UNREADABLE_FILE,
                 "This is no form, by its line %d: %s."

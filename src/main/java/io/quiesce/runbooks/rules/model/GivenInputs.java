@@ -58,11 +58,11 @@ public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput,
     }
 
     /** @param why a sentence without its full stop */
-    public Breach refused(String why) {
+    public Violation refused(String why) {
         return refused(where, why);
     }
 
-    public static Breach refused(Located<?> where, String why) {
-        return where.breach(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
+    public static Violation refused(Located<?> where, String why) {
+        return where.violation(Rule.REFUSED_VALUE, why + ".", "Give it a value of the form that it needs.");
     }
 }

@@ -5,7 +5,7 @@ import org.camunda.bpm.model.bpmn.instance.BaseElement;
 /** An element, with the diagram that holds it. */
 public record Located<T extends BaseElement>(Diagram diagram, T element) {
 
-    public Breach breach(Rule rule, String problem, String remedy) {
-        return diagram.breach(rule, element, problem, remedy);
+    public Violation violation(Rule rule, String problem, String remedy) {
+        return diagram.violation(rule, element, problem, remedy);
     }
 }

@@ -65,8 +65,8 @@ public record ParsedForm(String file, String id, List<JsonNode> fields, List<Sub
         return fields().stream().anyMatch(field -> key.equals(field.path("key").asText()));
     }
 
-    public Breach breach(Rule rule, JsonNode field, String problem, String remedy) {
+    public Violation violation(Rule rule, JsonNode field, String problem, String remedy) {
         String element = field.path("id").asText(field.path("key").asText(id));
-        return new Breach(file, element, rule, problem, remedy);
+        return new Violation(file, element, rule, problem, remedy);
     }
 }

@@ -37,13 +37,13 @@ public final class ReadFiles {
     private final Map<String, String> unread = new TreeMap<>();
     private final Map<String, List<Located<CallActivity>>> calls = new HashMap<>();
     private final WorkBudget budget;
-    private final List<Breach> breaches = new ArrayList<>();
+    private final List<Violation> violations = new ArrayList<>();
 
     public ReadFiles(Submission submission, WorkBudget budget) {
         this.budget = budget;
         submission.files().forEach((file, content) -> {
             read(file, content);
-            if (breaches.stream().anyMatch(breach -> breach.file().equals(file))) {
+            if (violations.stream().anyMatch(violation -> violation.file().equals(file))) {
                 unread.put(file, content.text());
             }
         });
@@ -81,8 +81,8 @@ public final class ReadFiles {
         return notExecutable;
     }
 
-    public List<Breach> breaches() {
-        return breaches;
+    public List<Violation> violations() {
+        return violations;
     }
 
     /** Whether an unreadable file mentions this id, or is named after it. */
@@ -103,7 +103,7 @@ public final class ReadFiles {
         }
         if (content.fault().isPresent()) {
             FileText.DecodingFault fault = content.fault().get();
-            breaches.add(new Breach(file, Rule.UNREADABLE_FILE, fault.problem(), fault.remedy()));
+            violations.add(new Violation(file, Rule.UNREADABLE_FILE, fault.problem(), fault.remedy()));
         } else if (kind == FileKind.DIAGRAM) {
             readDiagram(file, content.text());
         } else {
@@ -114,18 +114,18 @@ public final class ReadFiles {
     private void readDiagram(String file, String text) {
         Optional<String> engine = ForeignEngine.of(text);
         if (engine.isPresent()) {
-            breaches.add(FileSentences.foreignEngine(file, engine.get()));
+            violations.add(FileSentences.foreignEngine(file, engine.get()));
             return;
         }
         if (DiagramText.hasDocumentType(text)) {
-            breaches.add(FileSentences.documentType(file));
+            violations.add(FileSentences.documentType(file));
             return;
         }
         BpmnModelInstance model;
         try {
             model = DiagramText.read(text);
         } catch (RuntimeException broken) {
-            breaches.add(FileSentences.noDiagram(file, broken));
+            violations.add(FileSentences.noDiagram(file, broken));
             return;
         }
         Element root = ((Document) model.getDocument().getDomSource().getNode()).getDocumentElement();
@@ -139,11 +139,11 @@ public final class ReadFiles {
         if ("false".equals(executable)) {
             notExecutable.put(String.valueOf(id), file);
         } else if (id == null) {
-            breaches.add(FileSentences.processWithoutId(file));
+            violations.add(FileSentences.processWithoutId(file));
         } else if (executable == null) {
-            breaches.add(FileSentences.executableUnsaid(file, id));
+            violations.add(FileSentences.executableUnsaid(file, id));
         } else if (diagrams.containsKey(id)) {
-            breaches.add(
+            violations.add(
                     FileSentences.duplicateProcess(file, id, diagrams.get(id).file()));
         } else {
             Element xml = Expressions.childrenOf(root).stream()
@@ -156,7 +156,7 @@ public final class ReadFiles {
 
     private void keep(String file, Diagram diagram) {
         if (diagram.all(FlowElement.class).anyMatch(element -> element.getId() == null)) {
-            breaches.add(FileSentences.elementsWithoutId(file, diagram.id()));
+            violations.add(FileSentences.elementsWithoutId(file, diagram.id()));
         } else {
             diagrams.put(diagram.id(), diagram);
         }
@@ -167,12 +167,12 @@ public final class ReadFiles {
             JsonNode schema = JSON.readTree(text);
             String id = schema.path("id").asText();
             if (id.isEmpty()) {
-                breaches.add(FileSentences.formWithoutId(file));
+                violations.add(FileSentences.formWithoutId(file));
             } else {
                 forms.put(id, ParsedForm.of(file, id, schema));
             }
         } catch (JsonProcessingException broken) {
-            breaches.add(FileSentences.noForm(file, broken));
+            violations.add(FileSentences.noForm(file, broken));
         }
     }
 }

@@ -11,8 +11,8 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 /** A service task, with the diagram that holds it and the step that it runs. */
 public record StepTask(Diagram diagram, ServiceTask task, StepDescription step) {
 
-    public Breach breach(Rule rule, String problem, String remedy) {
-        return diagram.breach(rule, task, problem, remedy);
+    public Violation violation(Rule rule, String problem, String remedy) {
+        return diagram.violation(rule, task, problem, remedy);
     }
 
     /** Returns the text that the task gives to each input of its step, in the file's order. Leaves out blank ones. */

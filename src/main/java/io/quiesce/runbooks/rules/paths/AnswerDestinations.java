@@ -1,9 +1,9 @@
 package io.quiesce.runbooks.rules.paths;
 
 import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -69,28 +69,28 @@ final class AnswerDestinations {
                 .add(new Destination(diagram, node, path.known(), answer.flows()));
     }
 
-    List<Breach> breaches() {
+    List<Violation> violations() {
         destinations.keySet().removeAll(unreported);
-        List<Breach> alike = notToldApart();
-        List<Breach> goingOn = goingOn();
-        goingOn.removeIf(breach -> alike.stream().anyMatch(one -> one.isAt(breach.file(), breach.element())));
+        List<Violation> alike = notToldApart();
+        List<Violation> goingOn = goingOn();
+        goingOn.removeIf(violation -> alike.stream().anyMatch(one -> one.isAt(violation.file(), violation.element())));
         return Stream.concat(alike.stream(), goingOn.stream()).toList();
     }
 
     /** Reports answers that should stop the work, but lead to an act or back to the same question. */
-    private List<Breach> goingOn() {
-        List<Breach> breaches = new ArrayList<>();
+    private List<Violation> goingOn() {
+        List<Violation> violations = new ArrayList<>();
         destinations.forEach((asked, byChoice) -> byChoice.forEach((choice, places) -> {
             if (STOPS.contains(choice)) {
                 places.stream()
                         .filter(place ->
                                 leadsBack(asked, place) || (isAct(place.diagram(), place.node()) && !settles(place)))
                         .findFirst()
-                        .ifPresent(place -> breaches.add(
+                        .ifPresent(place -> violations.add(
                                 SafetySentences.goesOnAfterStop(file(asked), asked.task(), choice, place.node())));
             }
         }));
-        return breaches;
+        return violations;
     }
 
     /** Whether every act in the element only finishes work that another step has begun. */
@@ -99,8 +99,8 @@ final class AnswerDestinations {
                 .anyMatch(other -> other.order().owes().contains(step.bean())));
     }
 
-    private List<Breach> notToldApart() {
-        List<Breach> breaches = new ArrayList<>();
+    private List<Violation> notToldApart() {
+        List<Violation> violations = new ArrayList<>();
         destinations.forEach((asked, byChoice) -> {
             List<String> choices = List.copyOf(byChoice.keySet());
             for (int i = 0; i < choices.size(); i++) {
@@ -108,13 +108,13 @@ final class AnswerDestinations {
                     Set<Destination> one = byChoice.getOrDefault(choices.get(i), Set.of());
                     if (isSame(asked, one, byChoice.getOrDefault(other, Set.of()))
                             && !(READ_BY_STEPS.contains(Set.of(choices.get(i), other)) && allLeadBack(asked, one))) {
-                        breaches.add(SafetySentences.answersAlike(
+                        violations.add(SafetySentences.answersAlike(
                                 file(asked), asked.task(), choices.get(i), other, each(one, Destination::node)));
                     }
                 }
             }
         });
-        return breaches;
+        return violations;
     }
 
     /**

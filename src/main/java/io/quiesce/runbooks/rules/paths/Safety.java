@@ -4,12 +4,12 @@ import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepOrder;
 import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.StepTask;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +49,7 @@ public final class Safety {
     private final PathEffects effects;
     private final AnswerDestinations answers;
     private final Walk walk;
-    private final Set<Breach> breaches = new LinkedHashSet<>();
+    private final Set<Violation> violations = new LinkedHashSet<>();
     private final Set<OrderedVisit> orderedVisits = new LinkedHashSet<>();
 
     /** The confirmation tasks that a run can reach although nobody has requested force. */
@@ -58,7 +58,7 @@ public final class Safety {
     /** A step, reached with one value of its {@code inOrder} input. The path has the earlier values. */
     private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
 
-    private Safety(Contents contents, List<Breach> broken) {
+    private Safety(Contents contents, List<Violation> broken) {
         this.contents = contents;
         this.effects = new PathEffects(contents);
         this.answers = new AnswerDestinations(contents);
@@ -70,14 +70,14 @@ public final class Safety {
      *
      * @param others the breaches of other rules, whose consequences are not reported again
      */
-    public static List<Breach> of(Contents contents, List<Breach> others) {
-        List<Breach> broken = others.stream()
-                .filter(breach -> MISLEADING.contains(breach.rule()))
+    public static List<Violation> of(Contents contents, List<Violation> others) {
+        List<Violation> broken = others.stream()
+                .filter(violation -> MISLEADING.contains(violation.rule()))
                 .toList();
         return new Safety(contents, broken).check();
     }
 
-    private List<Breach> check() {
+    private List<Violation> check() {
         for (Diagram runbook : contents.all().filter(ProcessRules::isRunbook).toList()) {
             try {
                 follow(runbook);
@@ -87,9 +87,9 @@ public final class Safety {
         }
         checkOrder();
         checkConfirmations();
-        walk.standstills().forEach((gateway, diagram) -> breaches.add(SafetySentences.standstill(diagram, gateway)));
-        breaches.addAll(answers.breaches());
-        return List.copyOf(breaches);
+        walk.standstills().forEach((gateway, diagram) -> violations.add(SafetySentences.standstill(diagram, gateway)));
+        violations.addAll(answers.violations());
+        return List.copyOf(violations);
     }
 
     private void follow(Diagram runbook) {
@@ -105,11 +105,11 @@ public final class Safety {
             Collection<String> owed = use.step().order().owes();
             if (!owed.isEmpty()
                     && lacks(ends, PathEffects.settledFact(use.step().bean()))) {
-                breaches.add(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
+                violations.add(SafetySentences.followUpMissing(use.diagram(), use.task(), runbook, stepNames(owed)));
             }
         }
         if (lacks(ends, PathEffects.NOTHING_IN_FLIGHT)) {
-            breaches.add(SafetySentences.abortWithoutCleanUp(runbook));
+            violations.add(SafetySentences.abortWithoutCleanUp(runbook));
         }
     }
 
@@ -121,7 +121,7 @@ public final class Safety {
         answers.ledTo(diagram, node, path);
         boolean isDoneAtOnce = Diagram.loops(node).anyMatch(loop -> !loop.isSequential());
         if (isDoneAtOnce && effects.isInOrder(diagram, node)) {
-            breaches.add(SafetySentences.allAtOnce(diagram, node));
+            violations.add(SafetySentences.allAtOnce(diagram, node));
         }
         if (node instanceof ServiceTask task) {
             contents.step(task).ifPresent(step -> checkStep(diagram, task, step, path));
@@ -138,16 +138,16 @@ public final class Safety {
                 ? path.has(Path.APPROVED) || path.has(PathEffects.NO_APPROVAL)
                 : !order.plan() || (path.has(Path.APPROVED) && path.has(PathEffects.SURVEYED));
         if (!mayRun) {
-            breaches.add(SafetySentences.notApproved(diagram, task));
+            violations.add(SafetySentences.notApproved(diagram, task));
         }
         if (order.force().isPresent()
                 && !path.has(StepOrder.FORCE + order.force().get())) {
-            breaches.add(
+            violations.add(
                     SafetySentences.notConfirmed(diagram, task, order.force().get()));
         }
         order.needs().stream()
                 .filter(need -> need.stream().noneMatch(path::has))
-                .forEach(need -> breaches.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
+                .forEach(need -> violations.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
         effects.choice(task, path, walk.values())
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
     }
@@ -166,7 +166,7 @@ public final class Safety {
             unrequested.put(task, diagram);
         }
         if (DrawnQuestion.of(task).isApproval() && !path.has(PathEffects.SURVEYED) && !path.has(PathEffects.NO_PLAN)) {
-            breaches.add(SafetySentences.approvalBeforeSurvey(diagram, task));
+            violations.add(SafetySentences.approvalBeforeSurvey(diagram, task));
         }
     }
 
@@ -183,18 +183,18 @@ public final class Safety {
                 // STEP_WITHOUT_ITS_END covers the steps that owe a follow-up
                 .filter(step -> step.order().owes().isEmpty())
                 .filter(step -> path.undone().contains(Path.NOT_SEEN + step.bean()))
-                .forEach(step -> breaches.add(SafetySentences.doneUnseen(diagram, end, step)));
+                .forEach(step -> violations.add(SafetySentences.doneUnseen(diagram, end, step)));
     }
 
     /** Reports confirmations without a request for force, unless the file already breaks FORCE_NOT_CONFIRMED. */
     private void checkConfirmations() {
-        Set<String> refused = breaches.stream()
-                .filter(breach -> breach.rule() == Rule.FORCE_NOT_CONFIRMED)
-                .map(Breach::file)
+        Set<String> refused = violations.stream()
+                .filter(violation -> violation.rule() == Rule.FORCE_NOT_CONFIRMED)
+                .map(Violation::file)
                 .collect(Collectors.toSet());
         unrequested.forEach((task, diagram) -> {
             if (!refused.contains(diagram.file())) {
-                breaches.add(SafetySentences.nothingToConfirm(diagram, task));
+                violations.add(SafetySentences.nothingToConfirm(diagram, task));
             }
         });
     }
@@ -206,7 +206,7 @@ public final class Safety {
         orderedVisits.forEach(visit -> visit.choice().earlier().stream()
                 .filter(earlier ->
                         taken.contains(earlier.fact()) && !visit.path().has(earlier.fact()))
-                .forEach(earlier -> breaches.add(
+                .forEach(earlier -> violations.add(
                         SafetySentences.outOfOrder(visit.diagram(), visit.task(), visit.choice(), earlier))));
     }
 

@@ -2,9 +2,9 @@ package io.quiesce.runbooks.rules.paths;
 
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.runbooks.rules.checks.LimitRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +16,8 @@ final class SafetySentences {
 
     private SafetySentences() {}
 
-    static Breach goesOnAfterStop(String file, String task, String choice, FlowNode next) {
-        return new Breach(
+    static Violation goesOnAfterStop(String file, String task, String choice, FlowNode next) {
+        return new Violation(
                 file,
                 task,
                 Rule.ANSWERS_NOT_TOLD_APART,
@@ -25,10 +25,10 @@ final class SafetySentences {
                 "Lead '%s' to an end, or to a step that tidies up.".formatted(choice));
     }
 
-    static Breach answersAlike(String file, String task, String one, String other, Set<FlowNode> next) {
+    static Violation answersAlike(String file, String task, String one, String other, Set<FlowNode> next) {
         List<String> ids =
                 next.stream().map(FlowNode::getId).distinct().sorted().toList();
-        return new Breach(
+        return new Violation(
                 file,
                 task,
                 Rule.ANSWERS_NOT_TOLD_APART,
@@ -37,24 +37,24 @@ final class SafetySentences {
                 "Ask for the answer at a gateway behind the task, and lead each answer to a place of its own.");
     }
 
-    static Breach followUpMissing(Diagram diagram, FlowNode task, Diagram runbook, String followUps) {
-        return diagram.breach(
+    static Violation followUpMissing(Diagram diagram, FlowNode task, Diagram runbook, String followUps) {
+        return diagram.violation(
                 Rule.STEP_WITHOUT_ITS_END,
                 task,
                 "A run of %s can end without '%s' after it.".formatted(runbook.id(), followUps),
                 "Draw that step behind it, on every path to an end.");
     }
 
-    static Breach abortWithoutCleanUp(Diagram runbook) {
-        return runbook.breach(
+    static Violation abortWithoutCleanUp(Diagram runbook) {
+        return runbook.violation(
                 Rule.STEP_WITHOUT_ITS_END,
                 runbook.process(),
                 "An abort ends the run without 'Clean up', and what a step does on the nodes goes on.",
                 "Draw Clean up into the event sub-process that waits for the abort.");
     }
 
-    static Breach tooManyPaths(Diagram runbook) {
-        return runbook.breach(
+    static Violation tooManyPaths(Diagram runbook) {
+        return runbook.violation(
                 Rule.TOO_MANY_PATHS,
                 runbook.process(),
                 "Following its paths exceeds the limit of %s units of work, so the order of its steps was not checked to the end."
@@ -62,24 +62,24 @@ final class SafetySentences {
                 "Deploy it without other runbooks, let its gateways read fewer variables, or split it.");
     }
 
-    static Breach allAtOnce(Diagram diagram, FlowNode node) {
-        return diagram.breach(
+    static Violation allAtOnce(Diagram diagram, FlowNode node) {
+        return diagram.violation(
                 Rule.STEP_TOO_EARLY,
                 node,
                 "It is done for all nodes at the same time, and they have to go one after the other.",
                 "Choose a sequential multi-instance.");
     }
 
-    static Breach notApproved(Diagram diagram, FlowNode task) {
-        return diagram.breach(
+    static Violation notApproved(Diagram diagram, FlowNode task) {
+        return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,
                 "A run can come to it without a plan that a person has approved.",
                 "Draw a survey and Approve plan before it, and let only 'approve' lead to it.");
     }
 
-    static Breach notConfirmed(Diagram diagram, FlowNode task, String choice) {
-        return diagram.breach(
+    static Violation notConfirmed(Diagram diagram, FlowNode task, String choice) {
+        return diagram.violation(
                 Rule.FORCE_NOT_CONFIRMED,
                 task,
                 "A run can come to it although nobody has chosen '%s' and had it confirmed by a second person."
@@ -87,24 +87,24 @@ final class SafetySentences {
                 "Let a choice of the property 'forceful' lead to Confirm force, and only 'confirm' to this step.");
     }
 
-    static Breach tooEarly(Diagram diagram, FlowNode task, String needed) {
-        return diagram.breach(
+    static Violation tooEarly(Diagram diagram, FlowNode task, String needed) {
+        return diagram.violation(
                 Rule.STEP_TOO_EARLY,
                 task,
                 "A run can come to it before '%s' has done its work.".formatted(needed),
                 "Draw that step before it on every path.");
     }
 
-    static Breach approvalBeforeSurvey(Diagram diagram, FlowNode task) {
-        return diagram.breach(
+    static Violation approvalBeforeSurvey(Diagram diagram, FlowNode task) {
+        return diagram.violation(
                 Rule.PLAN_NOT_APPROVED,
                 task,
                 "A run can come to it before a survey has made a plan.",
                 "Draw the survey before it on every path.");
     }
 
-    static Breach doneUnseen(Diagram diagram, EndEvent end, StepDescription step) {
-        return diagram.breach(
+    static Violation doneUnseen(Diagram diagram, EndEvent end, StepDescription step) {
+        return diagram.violation(
                 Rule.DONE_UNSEEN,
                 end,
                 "A run can come to this end although '%s' has last set '%s' to false."
@@ -113,24 +113,24 @@ final class SafetySentences {
                         .formatted(step.order().doneWhen().orElseThrow()));
     }
 
-    static Breach nothingToConfirm(Diagram diagram, FlowNode task) {
-        return diagram.breach(
+    static Violation nothingToConfirm(Diagram diagram, FlowNode task) {
+        return diagram.violation(
                 Rule.ENDLESS_WAIT,
                 task,
                 "A run can come to it although nobody has asked for force. Then nobody may answer it.",
                 "Let only a choice of the property 'forceful' lead to it.");
     }
 
-    static Breach standstill(Diagram diagram, FlowNode gateway) {
-        return diagram.breach(
+    static Violation standstill(Diagram diagram, FlowNode gateway) {
+        return diagram.violation(
                 Rule.ENDLESS_WAIT,
                 gateway,
                 "It waits for a run on each of its incoming flows, and a run can come by one of them only.",
                 "Let the flows meet in an exclusive gateway before it.");
     }
 
-    static Breach outOfOrder(Diagram diagram, FlowNode task, OrderedChoice choice, OrderedChoice earlier) {
-        return diagram.breach(
+    static Violation outOfOrder(Diagram diagram, FlowNode task, OrderedChoice choice, OrderedChoice earlier) {
+        return diagram.violation(
                 Rule.STEP_TOO_EARLY,
                 task,
                 "A run can come to it for '%s' before it was done for '%s'.".formatted(choice.one(), earlier.one()),

@@ -1,10 +1,10 @@
 package io.quiesce.runbooks.rules.paths;
 
 import io.quiesce.runbooks.rules.checks.ProcessRules;
-import io.quiesce.runbooks.rules.model.Breach;
 import io.quiesce.runbooks.rules.model.Condition;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
+import io.quiesce.runbooks.rules.model.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -70,8 +70,8 @@ final class Walk {
     }
 
     /** @param broken the breaches after whose elements the state of a run is unknown */
-    Walk(Contents contents, PathEffects effects, PathWatcher watcher, List<Breach> broken) {
-        this.broken = broken.stream().map(Breach::place).collect(Collectors.toSet());
+    Walk(Contents contents, PathEffects effects, PathWatcher watcher, List<Violation> broken) {
+        this.broken = broken.stream().map(Violation::place).collect(Collectors.toSet());
         this.contents = contents;
         this.effects = effects;
         this.watcher = watcher;

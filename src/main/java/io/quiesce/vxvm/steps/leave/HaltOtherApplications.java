@@ -44,7 +44,7 @@ final class HaltOtherApplications implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         Cluster cluster = inventory.require(plan.cluster());
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         for (Application application : cluster.applications()) {
@@ -52,7 +52,7 @@ final class HaltOtherApplications implements Step {
                 Optional<Outcome> unfinished = round.change(
                         Verb.HALT,
                         application,
-                        () -> records.change(round.rootId(), record -> record.withApplication(application.name())));
+                        () -> records.change(round.runId(), record -> record.withApplication(application.name())));
                 if (unfinished.isPresent()) {
                     return unfinished.get();
                 }

@@ -43,9 +43,9 @@ final class HaltServiceGroups implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        records.change(assignment.rootId(), record -> record.withNode(plan.node()));
+        records.change(assignment.runId(), record -> record.withNode(plan.node()));
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
         if (moves.isEmpty()) {
@@ -66,7 +66,7 @@ final class HaltServiceGroups implements Step {
 
     private Outcome halt(NodeRound round, String host, GroupMove move, Vcs vcs) {
         String group = move.group();
-        records.change(round.rootId(), record -> record.withGroup(move));
+        records.change(round.runId(), record -> record.withGroup(move));
         if (vcs.isMoving(group, host)) {
             return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
         }

@@ -39,7 +39,7 @@ final class HandOverMaster implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        SurveyedLeave approved = plans.of(assignment.rootId(), SurveyedLeave.class);
+        SurveyedLeave approved = plans.of(assignment.runId(), SurveyedLeave.class);
         LeavePlan plan = approved.plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
         Reading<Member> own = round.readMember();

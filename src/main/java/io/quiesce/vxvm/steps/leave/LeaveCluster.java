@@ -59,7 +59,7 @@ final class LeaveCluster implements Step {
     private final LeaveRecords records;
     private final ClusterMembers members;
     private final LeaveSteps steps;
-    private final LeaveLook look;
+    private final LeaveProbe look;
     private final Transcript transcript;
 
     LeaveCluster(
@@ -67,7 +67,7 @@ final class LeaveCluster implements Step {
             LeaveRecords records,
             ClusterMembers members,
             LeaveSteps steps,
-            LeaveLook look,
+            LeaveProbe look,
             Transcript transcript) {
         this.plans = plans;
         this.records = records;
@@ -79,12 +79,12 @@ final class LeaveCluster implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
-        LeaveRecord record = records.of(assignment.rootId());
+        LeaveRecord record = records.of(assignment.runId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
-            records.change(assignment.rootId(), before -> before.withLeave(LeaveProgress.OUT));
+            records.change(assignment.runId(), before -> before.withLeave(LeaveProgress.OUT));
             steps.recordWait(assignment, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
@@ -151,10 +151,10 @@ final class LeaveCluster implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = members.recoveredBlocks(plan.cluster(), counting, round.runner());
-        records.change(round.rootId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
-        transcript.passesPointOfNoReturn(round.rootId(), plan.node());
+        records.change(round.runId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
+        transcript.passesPointOfNoReturn(round.runId(), plan.node());
         transcript.note(
-                round.rootId(),
+                round.runId(),
                 "%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
     }
 
@@ -174,7 +174,7 @@ final class LeaveCluster implements Step {
             return Optional.of(round.refused("The node was asked to leave and refused", refusal.get()));
         }
         if (record.leave() != LeaveProgress.ACCEPTED) {
-            records.change(round.rootId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
+            records.change(round.runId(), before -> before.withLeave(LeaveProgress.ACCEPTED));
         }
         return Optional.empty();
     }
@@ -186,18 +186,18 @@ final class LeaveCluster implements Step {
     }
 
     private void takeBack(NodeRound round, LeavePlan plan) {
-        records.change(round.rootId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
-        transcript.clearPointOfNoReturn(round.rootId());
-        transcript.note(round.rootId(), "%s has not taken the request to leave".formatted(plan.node()));
+        records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        transcript.clearPointOfNoReturn(round.runId());
+        transcript.note(round.runId(), "%s has not taken the request to leave".formatted(plan.node()));
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
         Reading<Member> member = round.readMember();
-        Map<String, Reading<Member>> survivors = members.lookAtEach(plan.cluster(), plan.survivors(), round.runner());
+        Map<String, Reading<Member>> survivors = members.probeEach(plan.cluster(), plan.survivors(), round.runner());
         if (LeaveSteps.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
             transcript.note(
-                    round.rootId(),
+                    round.runId(),
                     "%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }

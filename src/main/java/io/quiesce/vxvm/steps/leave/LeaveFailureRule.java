@@ -34,8 +34,8 @@ public final class LeaveFailureRule implements DecisionRule {
     }
 
     @Override
-    public void check(String rootId, String choice, DecisionScope scope) {
-        LeaveRecord record = records.of(rootId);
+    public void check(String runId, String choice, DecisionScope scope) {
+        LeaveRecord record = records.of(runId);
 
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {

@@ -47,7 +47,7 @@ final class ProveVolumesClosed implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
         Reading<Openness> look = round.readOpenness();
         if (look instanceof Reading.NotRead<Openness> silent) {
@@ -55,7 +55,7 @@ final class ProveVolumesClosed implements Step {
         }
         Openness openness = look.orElseThrow();
         if (openness.allClosed()) {
-            transcript.note(round.rootId(), VxvmStepSentences.allClosed(plan.node(), openness));
+            transcript.note(round.runId(), VxvmStepSentences.allClosed(plan.node(), openness));
             return Outcome.done();
         }
         return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
@@ -66,7 +66,7 @@ final class ProveVolumesClosed implements Step {
         List<DrainRow> unagreed = agreed.uncovered(open);
         if (agreed.isForced() && unagreed.isEmpty()) {
             transcript.note(
-                    round.rootId(),
+                    round.runId(),
                     VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
             return Outcome.done();
         }

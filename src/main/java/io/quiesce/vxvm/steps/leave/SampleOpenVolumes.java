@@ -40,7 +40,7 @@ final class SampleOpenVolumes implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof Reading.NotRead<Openness> silent) {

@@ -68,7 +68,7 @@ final class SurveyMember implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        Lease lease = leases.ofRun(assignment.runId());
         Cluster cluster = inventory.require(lease.cluster());
         String node = lease.setting("node");
         LeaveSurvey survey = survey(assignment, cluster, node);
@@ -81,14 +81,14 @@ final class SurveyMember implements PlanSurvey {
         List<Finding> findings = hosts.addTo(LeaveFindings.of(cluster, survey, plan), assignment, answering, List.of());
         SurveyedLeave surveyed = new SurveyedLeave(plan, findings);
         ShownPlan shown =
-                plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
+                plans.keep(assignment.runId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
     private LeaveSurvey survey(Assignment assignment, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> looks = new TreeMap<>(members.lookAtAll(cluster.name(), assignment.runner()));
-        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(assignment.runner()).look(target));
+        Map<String, Reading<Member>> looks = new TreeMap<>(members.probeAll(cluster.name(), assignment.runner()));
+        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(assignment.runner()).read(target));
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
         Applications applications = new Applications(assignment.runner());

@@ -60,10 +60,10 @@ final class UnmountFileSystems implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
         // a file system leaves the mount table before umount has written its data
-        return records.of(assignment.rootId()).mounts().stream()
+        return records.of(assignment.runId()).mounts().stream()
                 .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
                 .flatMap(Optional::stream)
                 .findFirst()
@@ -113,7 +113,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
-        records.change(round.rootId(), record -> record.withPrimary(primary.point()));
+        records.change(round.runId(), record -> record.withPrimary(primary.point()));
         Reading<ActReceipt> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
@@ -123,7 +123,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome takeOffline(NodeRound round, LeavePlan plan, Unmounting.TakeOffline offline) {
         GroupMove move = offline.move();
-        records.change(round.rootId(), record -> record.withGroup(move.withoutSwitch()));
+        records.change(round.runId(), record -> record.withGroup(move.withoutSwitch()));
         String notOffline = "The service group %s is not offline on the node.".formatted(move.group());
         if (offline.isMoving()) {
             return round.againOrFailed(notOffline);
@@ -134,7 +134,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
-        records.change(round.rootId(), record -> record.withMount(mount));
+        records.change(round.runId(), record -> record.withMount(mount));
         Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
         return round.afterRequest(
                 answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");

@@ -84,11 +84,11 @@ final class VerifyLeave implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
         Map<String, Reading<Member>> survivors =
-                members.lookAtEach(plan.cluster(), plan.survivors(), assignment.runner());
+                members.probeEach(plan.cluster(), plan.survivors(), assignment.runner());
         LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
         Optional<Instant> cleanSince = cleanSince(recordVerdict(assignment, plan, verdict));
         if (cleanSince.isPresent()) {
@@ -128,7 +128,7 @@ final class VerifyLeave implements Step {
     /** Checks the survivors' counters, which reveal a resynchronisation that ended before any probe saw it. */
     private Outcome finishByCounters(
             NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
-        Map<String, Map<String, Long>> before = records.of(round.rootId()).recovered();
+        Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
         Set<String> grown = new TreeSet<>();
         members.recoveredBlocks(plan.cluster(), before.keySet(), round.runner())
                 .forEach((name, blocks) -> grown.addAll(
@@ -145,16 +145,16 @@ final class VerifyLeave implements Step {
             stopLeaveCommand(round);
         }
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
-        transcript.note(round.rootId(), round.node().node() + verdict + evidence);
-        member.flatMap(BeforeReboot::warning).ifPresent(warning -> transcript.note(round.rootId(), warning));
+        transcript.note(round.runId(), round.node().node() + verdict + evidence);
+        member.flatMap(BeforeReboot::warning).ifPresent(warning -> transcript.note(round.runId(), warning));
         return Outcome.done(Map.of("leftCleanly", cleanly));
     }
 
     private void stopLeaveCommand(NodeRound round) {
-        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.rootId()));
+        CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.runId()));
         if (!(ended instanceof Exited exited && exited.ok())) {
             transcript.note(
-                    round.rootId(),
+                    round.runId(),
                     "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
                             .formatted(round.node().node(), Reading.endingText(ended)));
         }

@@ -36,10 +36,10 @@ import org.springframework.stereotype.Component;
 final class WaitUntilNodeMayLeave implements Step {
 
     private final ApprovedPlan plans;
-    private final LeaveLook look;
+    private final LeaveProbe look;
     private final LeaveSteps steps;
 
-    WaitUntilNodeMayLeave(ApprovedPlan plans, LeaveLook look, LeaveSteps steps) {
+    WaitUntilNodeMayLeave(ApprovedPlan plans, LeaveProbe look, LeaveSteps steps) {
         this.plans = plans;
         this.look = look;
         this.steps = steps;
@@ -47,7 +47,7 @@ final class WaitUntilNodeMayLeave implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
+        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {

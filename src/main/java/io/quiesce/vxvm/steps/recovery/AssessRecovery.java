@@ -44,18 +44,18 @@ final class AssessRecovery implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String rootId = assignment.rootId();
-        String cluster = leases.ofRun(rootId).cluster();
-        Map<String, Reading<Member>> looks = members.lookAtAll(cluster, assignment.runner());
+        String runId = assignment.runId();
+        String cluster = leases.ofRun(runId).cluster();
+        Map<String, Reading<Member>> looks = members.probeAll(cluster, assignment.runner());
         Recovery recovery = Recovery.of(looks);
         new TreeMap<>(recovery.silentNodes())
-                .forEach((node, why) -> transcript.note(rootId, silenceSentence(node, looks, why)));
+                .forEach((node, why) -> transcript.note(runId, silenceSentence(node, looks, why)));
         for (DrainRow row : RecoveryRows.of(recovery)) {
-            transcript.note(rootId, "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
+            transcript.note(runId, "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
         }
         boolean whole = recovery.isWhole(looks.keySet());
         if (whole) {
-            transcript.note(rootId, "No volume of %s needs recovery.".formatted(cluster));
+            transcript.note(runId, "No volume of %s needs recovery.".formatted(cluster));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
     }

@@ -51,7 +51,7 @@ public final class SampleRecovery implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        String name = leases.ofRun(assignment.rootId()).cluster();
+        String name = leases.ofRun(assignment.runId()).cluster();
         Optional<Cluster> cluster = inventory.cluster(name);
         return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone(name);
     }
@@ -65,14 +65,14 @@ public final class SampleRecovery implements Step {
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Recovery recovery = Recovery.of(members.lookAtAll(cluster.name(), assignment.runner()));
+        Recovery recovery = Recovery.of(members.probeAll(cluster.name(), assignment.runner()));
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return steps.round(this, assignment, new Target(cluster.name(), silent))
                     .disturbed(VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
         if (recovery.volumes().isEmpty()) {
-            transcript.note(assignment.rootId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
+            transcript.note(assignment.runId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
         return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
     }

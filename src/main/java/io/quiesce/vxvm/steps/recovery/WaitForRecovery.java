@@ -51,8 +51,8 @@ final class WaitForRecovery implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
-        Map<String, Reading<Member>> looks = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
+        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
+        Map<String, Reading<Member>> looks = members.probeEach(plan.cluster(), plan.members(), assignment.runner());
         NodeRound round = steps.round(this, assignment, plan.target());
         if (Member.answeredAmong(looks).isEmpty()) {
             Reading<Member> first = looks.values().iterator().next();

@@ -87,10 +87,10 @@ final class JoinCluster implements Step {
 
     @Override
     public Outcome run(Assignment assignment) {
-        RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
+        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
         NodeRound round = steps.round(this, assignment, plan.target());
         Reading<Member> own = round.readMember();
-        Map<String, Reading<Member>> others = members.lookAtEach(plan.cluster(), plan.members(), assignment.runner());
+        Map<String, Reading<Member>> others = members.probeEach(plan.cluster(), plan.members(), assignment.runner());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
             return finish(assignment, plan.node(), others);
@@ -108,8 +108,8 @@ final class JoinCluster implements Step {
 
     private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
         drains.keep(assignment, DRAIN, "reasons", List.of());
-        transcript.note(assignment.rootId(), node + " is a member: " + VxvmStepSentences.agreementClause(others));
-        records.change(assignment.rootId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        transcript.note(assignment.runId(), node + " is a member: " + VxvmStepSentences.agreementClause(others));
+        records.change(assignment.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         return Outcome.done();
     }
 
@@ -117,7 +117,7 @@ final class JoinCluster implements Step {
         if (!recovery.volumes().isEmpty()) {
             return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
         }
-        List<Sample> samples = transcript.samples(round.rootId(), DRAIN);
+        List<Sample> samples = transcript.samples(round.runId(), DRAIN);
         Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
         return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
                 ? join(round, plan, verdict)

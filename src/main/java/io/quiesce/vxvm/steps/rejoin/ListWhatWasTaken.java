@@ -36,9 +36,9 @@ public final class ListWhatWasTaken implements JavaDelegate {
 
     @Override
     public void execute(DelegateExecution execution) {
-        String rootId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-        LeaveRecord record = records.of(rootId);
-        transcript.note(rootId, sentence(record));
+        String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+        LeaveRecord record = records.of(runId);
+        transcript.note(runId, sentence(record));
         String taken = Json.write(Map.of("rows", rows(record)));
         execution.setVariable("taken", SpinValues.jsonValue(taken).create());
     }

@@ -67,11 +67,11 @@ final class MovePrimariesBack implements Step {
     }
 
     private Outcome closeRecord(NodeRound round, NodeToRestore taken) {
-        records.change(round.rootId(), record -> record.withLeave(LeaveProgress.BACK));
+        records.change(round.runId(), record -> record.withLeave(LeaveProgress.BACK));
         String node = taken.node().node();
         List<String> things = ListWhatWasTaken.names(taken.record());
         transcript.note(
-                round.rootId(),
+                round.runId(),
                 things.isEmpty()
                         ? "Nothing was put back on %s: nothing is on record as taken from it%s"
                                 .formatted(node, offlineGroupsClause(round, taken))

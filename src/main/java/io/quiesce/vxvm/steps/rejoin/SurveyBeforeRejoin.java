@@ -9,7 +9,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Moments;
+import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
@@ -71,10 +71,10 @@ final class SurveyBeforeRejoin implements PlanSurvey {
 
     @Override
     public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        Lease lease = leases.ofRun(assignment.runId());
         Cluster cluster = inventory.require(lease.cluster());
         String node = lease.setting("node");
-        Map<String, Reading<Member>> looks = members.lookAtAll(cluster.name(), assignment.runner());
+        Map<String, Reading<Member>> looks = members.probeAll(cluster.name(), assignment.runner());
         Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
@@ -83,7 +83,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 .map(Member::node)
                 .toList();
         SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, assignment, answering, List.of()));
-        ShownPlan shown = plans.keep(assignment.rootId(), surveyed, this, LeaveWording.view(lease, surveyed));
+        ShownPlan shown = plans.keep(assignment.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
@@ -102,7 +102,7 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 others.stream().map(Member::node).toList(),
                 own.map(member -> member.membership().reason()).orElse(""),
                 lastLeave.map(DatedLeaveRecord::run).orElse(""),
-                lastLeave.map(leave -> Moments.text(leave.at())).orElse(""),
+                lastLeave.map(leave -> TimeFormat.text(leave.at())).orElse(""),
                 lastLeave.map(leave -> RejoinPlan.undoing(leave.record())).orElse(List.of()));
     }
 

@@ -29,13 +29,13 @@ final class TakenFromNode {
     }
 
     NodeToRestore of(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.rootId());
+        Lease lease = leases.ofRun(assignment.runId());
         Target node = new Target(lease.cluster(), lease.setting("node"));
         if (!Originals.isOf(lease.runbook(), SurveyedRejoin.REJOIN)) {
-            LeavePlan own = plans.of(assignment.rootId(), SurveyedLeave.class).plan();
-            return new NodeToRestore(node, own.host(), records.of(assignment.rootId()));
+            LeavePlan own = plans.of(assignment.runId(), SurveyedLeave.class).plan();
+            return new NodeToRestore(node, own.host(), records.of(assignment.runId()));
         }
-        RejoinPlan plan = plans.of(assignment.rootId(), SurveyedRejoin.class).plan();
+        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
         return new NodeToRestore(
                 node, plan.host(), plan.leaveRun().isEmpty() ? LeaveRecord.EMPTY : records.of(plan.leaveRun()));
     }

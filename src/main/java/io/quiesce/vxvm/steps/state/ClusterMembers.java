@@ -8,7 +8,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
-import io.quiesce.vxvm.probes.MemberLook;
+import io.quiesce.vxvm.probes.MemberProbe;
 import io.quiesce.vxvm.probes.RecoveredBlocks;
 import io.quiesce.vxvm.volumes.Mounts;
 import java.util.Collection;
@@ -31,26 +31,26 @@ public final class ClusterMembers {
     }
 
     /** All nodes of the inventory, by name. */
-    public Map<String, Reading<Member>> lookAtAll(String cluster, CommandRunner runner) {
+    public Map<String, Reading<Member>> probeAll(String cluster, CommandRunner runner) {
         List<Node> nodes = inventory.require(cluster).nodes();
-        return lookAtEach(cluster, nodes.stream().map(Node::name).toList(), runner);
+        return probeEach(cluster, nodes.stream().map(Node::name).toList(), runner);
     }
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
-    public Map<String, Reading<Member>> lookAtEach(String cluster, Collection<String> nodes, CommandRunner runner) {
-        return probeEach(cluster, nodes, new MemberLook(runner)::look);
+    public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes, CommandRunner runner) {
+        return probeEach(cluster, nodes, new MemberProbe(runner)::read);
     }
 
     public Map<String, Reading<Membership>> memberships(
             String cluster, Collection<String> nodes, CommandRunner runner) {
-        return probeEach(cluster, nodes, new MemberLook(runner)::membership);
+        return probeEach(cluster, nodes, new MemberProbe(runner)::membership);
     }
 
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
     public Map<String, Map<String, Long>> recoveredBlocks(
             String cluster, Collection<String> nodes, CommandRunner runner) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
-        probeEach(cluster, nodes, new RecoveredBlocks(runner)::look)
+        probeEach(cluster, nodes, new RecoveredBlocks(runner)::read)
                 .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
         return counts;
     }

@@ -32,7 +32,7 @@ public final class HeldVolumes {
             for (Holder holder : holders) {
                 boolean isMount = holder.kind() == HolderKind.MOUNT || holder.kind() == HolderKind.CHECKPOINT;
                 if (withMounts || !isMount) {
-                    String kind = holder.kind().word();
+                    String kind = holder.kind().label();
                     String usedBy = holder.kind() == HolderKind.PROCESS ? "program" : kind;
                     rows.add(DrainRow.ofUser(holder.name(), node, volume, kind, usedBy));
                 }

@@ -33,12 +33,12 @@ public final class LeaveRecords implements NeededRuns {
         this.records = new RecordPerRun<>(rows, MemoKind.LEAVE, leases, LeaveRecord.EMPTY, LeaveRecord.class);
     }
 
-    public LeaveRecord of(String rootId) {
-        return records.of(rootId);
+    public LeaveRecord of(String runId) {
+        return records.of(runId);
     }
 
-    public void change(String rootId, UnaryOperator<LeaveRecord> change) {
-        records.change(rootId, change);
+    public void change(String runId, UnaryOperator<LeaveRecord> change) {
+        records.change(runId, change);
     }
 
     /** The record of the last run by which a node left, or may have left; empty if it has come back since. */
@@ -58,7 +58,7 @@ public final class LeaveRecords implements NeededRuns {
 
     private List<DatedLeaveRecord> latest(String cluster) {
         return rows.latest(MemoKind.LEAVE, cluster, LOOKED_AT).stream()
-                .map(row -> new DatedLeaveRecord(row.rootId(), row.madeAt(), records.read(row.body())))
+                .map(row -> new DatedLeaveRecord(row.runId(), row.madeAt(), records.read(row.body())))
                 .toList();
     }
 

@@ -28,8 +28,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LeaveSteps {
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     private final Decisions decisions;
     private final VxvmSettings settings;
@@ -76,13 +76,13 @@ public final class LeaveSteps {
 
     /** Looks again after a while; no thread waits meanwhile. */
     public Outcome again(Assignment assignment) {
-        return Outcome.again(Pauses.after(timeSince(assignment.since()), SHORTEST_PAUSE, LONGEST_PAUSE));
+        return Outcome.again(Pauses.after(timeSince(assignment.since()), MIN_PAUSE, MAX_PAUSE));
     }
 
     /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
     Optional<Duration> overdueWait(Assignment assignment) {
         Duration waited = timeSince(transcript
-                .lastRequest(assignment.rootId(), assignment.step(), assignment.since())
+                .lastRequest(assignment.runId(), assignment.step(), assignment.since())
                 .orElse(assignment.since()));
         return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
     }
@@ -101,8 +101,8 @@ public final class LeaveSteps {
     }
 
     /** Returns the holders that two people agreed to cut off in this run. */
-    AgreedUse agreedUse(String rootId) {
-        return AgreedUse.of(decisions.of(rootId));
+    AgreedUse agreedUse(String runId) {
+        return AgreedUse.of(decisions.of(runId));
     }
 
     public static String sentence(String why) {

@@ -39,7 +39,7 @@ public final class LeaveWording {
         List<HeldVolume> held = new ArrayList<>();
         openness.asOptional().ifPresent(seen -> new TreeMap<>(seen.holders())
                 .forEach((volume, holders) -> holders.forEach(holder -> held.add(
-                        new HeldVolume(volume, holder.name(), holder.kind().word())))));
+                        new HeldVolume(volume, holder.name(), holder.kind().label())))));
         return held;
     }
 }

@@ -16,7 +16,7 @@ import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
-import io.quiesce.vxvm.probes.MemberLook;
+import io.quiesce.vxvm.probes.MemberProbe;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.Openness;
@@ -42,8 +42,8 @@ public record NodeRound(
         return new NodeRound(steps, step, assignment, new Target(node.cluster(), otherNode), whatSkipMeans);
     }
 
-    public String rootId() {
-        return assignment.rootId();
+    public String runId() {
+        return assignment.runId();
     }
 
     public CommandRunner runner() {
@@ -51,20 +51,20 @@ public record NodeRound(
     }
 
     public Reading<Member> readMember() {
-        return Reading.readable(() -> new MemberLook(runner()).look(node));
+        return Reading.readable(() -> new MemberProbe(runner()).read(node));
     }
 
     public Reading<Membership> readMembership() {
-        return Reading.readable(() -> new MemberLook(runner()).membership(node));
+        return Reading.readable(() -> new MemberProbe(runner()).membership(node));
     }
 
     /** VCS must be running on the node. */
     public Reading<Vcs> readServiceGroups() {
-        return Reading.readable(() -> new MemberLook(runner()).groups(node));
+        return Reading.readable(() -> new MemberProbe(runner()).groups(node));
     }
 
     public Reading<Openness> readOpenness() {
-        return Reading.readable(() -> new OpenVolumes(runner()).look(node));
+        return Reading.readable(() -> new OpenVolumes(runner()).read(node));
     }
 
     /**
@@ -144,7 +144,7 @@ public record NodeRound(
     }
 
     public AgreedUse agreedUse() {
-        return steps.agreedUse(rootId());
+        return steps.agreedUse(runId());
     }
 
     private Failure failure(String text) {

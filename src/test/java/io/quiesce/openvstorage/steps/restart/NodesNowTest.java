@@ -51,7 +51,7 @@ class NodesNowTest {
     }
 
     private NodesNow look(Target... targets) {
-        return NodesNow.look(List.of(targets), nodes, new FanOut(Runnable::run, 1), CLOCK);
+        return NodesNow.probe(List.of(targets), nodes, new FanOut(Runnable::run, 1), CLOCK);
     }
 
     @Test

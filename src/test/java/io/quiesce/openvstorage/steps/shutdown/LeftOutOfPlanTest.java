@@ -103,7 +103,7 @@ class LeftOutOfPlanTest {
                 .withStopped("m1", Instant.EPOCH);
 
         assertThat(off.isWhole()).isTrue();
-        assertThat(new OwedAtEnd(plan, off, Set.of(), Set.of()).all(true, Optional.empty(), List.of()))
+        assertThat(new OutstandingAtEnd(plan, off, Set.of(), Set.of()).all(true, Optional.empty(), List.of()))
                 .isEmpty();
         VolumeSample nobody = new VolumeSample(List.of(), Map.of(), Map.of(), Set.of(), Map.of());
         assertThat(PlannedFlush.leftOut(plan, nobody, List.of())).contains("vp1/a", "vp2");

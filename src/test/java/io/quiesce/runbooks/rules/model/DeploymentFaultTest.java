@@ -20,7 +20,8 @@ class DeploymentFaultTest {
 
     @Test
     void areTwoIfTwoThingsAreWrongAtOneElement() {
-        Breach other = new Breach("a.bpmn", "Task_1", Rule.UNKNOWN_STEP, "There is no step named 'y'.", "Correct it.");
+        Violation other =
+                new Violation("a.bpmn", "Task_1", Rule.UNKNOWN_STEP, "There is no step named 'y'.", "Correct it.");
 
         assertThat(DeploymentFault.behind(List.of(missed("a.bpmn", "Task_1"), other)))
                 .hasSize(2);
@@ -28,14 +29,15 @@ class DeploymentFaultTest {
 
     @Test
     void namesOnlyTheFileIfItIsAboutAllOfIt() {
-        Breach unreadable = new Breach("a.bpmn", "", Rule.UNREADABLE_FILE, "This is no diagram.", "Save it again.");
+        Violation unreadable =
+                new Violation("a.bpmn", "", Rule.UNREADABLE_FILE, "This is no diagram.", "Save it again.");
 
         assertThat(DeploymentFault.behind(List.of(unreadable)))
                 .extracting(DeploymentFault::sentence)
                 .containsExactly("a.bpmn [unreadable-file]: This is no diagram. Save it again.");
     }
 
-    private static Breach missed(String file, String element) {
-        return new Breach(file, element, Rule.MISSING_FORM, "The form 'x' is not there.", "Add it.");
+    private static Violation missed(String file, String element) {
+        return new Violation(file, element, Rule.MISSING_FORM, "The form 'x' is not there.", "Add it.");
     }
 }

@@ -1,0 +1,79 @@
+package io.quiesce.access.web;
+
+import jakarta.servlet.AsyncContext;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.identity.Group;
+import org.camunda.bpm.engine.identity.User;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/**
+ * Closes long-lived responses, such as a run's event stream, when the user's groups or password change. The browser
+ * reconnects by itself and is checked again. Thread-safe.
+ */
+@Component
+final class OpenStreams {
+
+    private static final Logger log = LoggerFactory.getLogger(OpenStreams.class);
+
+    private final IdentityService identities;
+    private final Map<AsyncContext, LoginSnapshot> lines = new ConcurrentHashMap<>();
+
+    OpenStreams(IdentityService identities) {
+        this.identities = identities;
+    }
+
+    private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups) {}
+
+    void watch(AsyncContext line, String person) {
+        lines.put(line, snapshot(person));
+    }
+
+    @Scheduled(fixedDelay = 2000)
+    void poll() {
+        try {
+            endOutdated();
+        } catch (RuntimeException e) {
+            log.debug("the database does not tell who has which rights, the next look may", e);
+        }
+    }
+
+    private void endOutdated() {
+        Map<String, LoginSnapshot> now = lines.values().stream()
+                .map(LoginSnapshot::person)
+                .distinct()
+                .collect(Collectors.toMap(person -> person, this::snapshot));
+        lines.forEach((line, then) -> {
+            if (isOver(line)) {
+                lines.remove(line);
+            } else if (!then.equals(now.getOrDefault(then.person(), then))) {
+                lines.remove(line);
+                line.complete();
+            }
+        });
+    }
+
+    private static boolean isOver(AsyncContext line) {
+        try {
+            line.getRequest();
+            return false;
+        } catch (IllegalStateException over) {
+            return true;
+        }
+    }
+
+    private LoginSnapshot snapshot(String person) {
+        User user = identities.createUserQuery().userId(person).singleResult();
+        Set<String> groups = identities.createGroupQuery().groupMember(person).list().stream()
+                .map(Group::getId)
+                .collect(Collectors.toSet());
+        return new LoginSnapshot(person, user == null ? null : user.getPassword(), groups);
+    }
+}

@@ -1,9 +1,0 @@
-package io.quiesce.command;
-
-/** A listener that learns the state of a node as soon as the node has been probed. */
-@FunctionalInterface
-public interface Lookout {
-
-    /** Reports the node's state. It is {@link NodePresence#DOWN} only if the power control, if any, agrees. */
-    void saw(Target target, NodePresence presence);
-}

@@ -1,0 +1,63 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Target;
+import io.quiesce.openvstorage.health.NodeAnswers;
+import io.quiesce.openvstorage.health.Problem;
+import io.quiesce.openvstorage.health.ProblemSeverity;
+import io.quiesce.openvstorage.node.NodeFacts;
+import io.quiesce.openvstorage.report.Logs;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** The last lines that services in trouble wrote, for the person who has to decide about them. */
+@Component
+final class FailingServiceLogs {
+
+    private static final int LINES = 5;
+
+    private final FanOut fanOut;
+
+    FailingServiceLogs(FanOut fanOut) {
+        this.fanOut = fanOut;
+    }
+
+    /** The failing services of one reachable node. */
+    private record FailingServices(NodeFacts facts, List<String> services) {}
+
+    /** Returns the log lines under a heading per node and service; empty if no reachable node has a failing service. */
+    String tail(Map<Target, NodeAnswers> nodes, List<Problem> problems, CommandRunner runner) {
+        Map<Target, FailingServices> troubles = new TreeMap<>();
+        nodes.forEach((target, node) -> node.facts().ifPresent(facts -> {
+            List<String> services = problems.stream()
+                    .filter(problem -> problem.where().equals(target.node()))
+                    .filter(problem -> problem.severity() == ProblemSeverity.FAULT)
+                    .flatMap(problem -> problem.services().stream())
+                    .distinct()
+                    .toList();
+            if (!services.isEmpty()) {
+                troubles.put(target, new FailingServices(facts, services));
+            }
+        }));
+        if (troubles.isEmpty()) {
+            return "";
+        }
+        Logs logs = new Logs(runner);
+        Map<Target, String> lines = fanOut.over(
+                troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
+        return String.join("", lines.values()).strip();
+    }
+
+    private static String lines(Logs logs, Target target, FailingServices trouble) {
+        StringBuilder text = new StringBuilder();
+        logs.lastLines(target, trouble.facts(), trouble.services(), LINES)
+                .asOptional()
+                .orElse(Map.of())
+                .forEach((service, lines) -> text.append("%s %s\n%s\n\n".formatted(target.node(), service, lines)));
+        return text.toString();
+    }
+}

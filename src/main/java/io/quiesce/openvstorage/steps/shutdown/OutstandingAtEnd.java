@@ -1,0 +1,97 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
+import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.transcript.Sample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Computes the debts at the end of a shutdown or a single-server stop. Pure.
+ *
+ * @param plan the approved plan
+ * @param record the record of what the run found and did
+ * @param notFlushed the nodes, vPools and volumes (as {@code vpool/id}) that people skipped during the flush
+ * @param notDeleted volumes whose snapshots people left behind
+ */
+record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> notFlushed, Set<String> notDeleted) {
+
+    OutstandingAtEnd {
+        notFlushed = Set.copyOf(notFlushed);
+        notDeleted = Set.copyOf(notDeleted);
+    }
+
+    /**
+     * @param isAnyNodeOff whether any node was asked to power off; unflushed data is safe while its node stays on
+     * @param flush the last sample of the flush; empty if there was none
+     * @param rest the unflushed volumes stored with that sample, with their sizes; may be incomplete
+     */
+    List<Debt> all(boolean isAnyNodeOff, Optional<Sample> flush, List<DrainRow> rest) {
+        List<Debt> debts = new ArrayList<>();
+        if (isAnyNodeOff) {
+            unflushed(flush, rest).ifPresent(debts::add);
+        }
+        Debt.of(DebtKind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
+        Stream<String> snapshots = record.flushed() ? volumes() : notDeleted.stream();
+        Debt.of(DebtKind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
+        return debts;
+    }
+
+    private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
+        Map<String, String> sizes = new TreeMap<>();
+        rest.forEach(row -> sizes.put(row.what(), row.left()));
+        Set<String> named =
+                new TreeSet<>(flush.isPresent() ? sizes.keySet() : volumes().toList());
+        plan.pools().stream()
+                .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .forEach(named::add);
+        volumes().filter(notFlushed::contains).forEach(named::add);
+        int unnamed = (int) Math.max(0, flush.map(Sample::left).orElse(0L) - rest.size());
+        List<String> labels =
+                named.stream().map(key -> labelWithSize(key, sizes)).toList();
+        return named.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Debt(DebtKind.UNFLUSHED, named.size() + unnamed, labels));
+    }
+
+    /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e)}. */
+    private String label(String volume) {
+        String disk = plan.disks().get(volume);
+        return disk == null ? volume : "%s (%s)".formatted(disk, volume);
+    }
+
+    private String labelWithSize(String volume, Map<String, String> sizes) {
+        String size = sizes.get(volume);
+        return size == null || size.isEmpty() ? label(volume) : label(volume) + ", " + size;
+    }
+
+    private Stream<String> volumes() {
+        return Stream.concat(
+                        plan.pools().stream().flatMap(PlannedFlush::volumeKeys),
+                        plan.notFlushed().stream().map(ShutdownPlan.Unflushed::volume))
+                .distinct();
+    }
+
+    /** A run that was abandoned before the power-off has recorded no roles. Its nodes stay on without being a debt. */
+    private List<String> nodesLeftOn() {
+        return record.roles().isEmpty()
+                ? List.of()
+                : Stream.of(plan.extras(), plan.masters(), plan.backends())
+                        .flatMap(List::stream)
+                        .map(NodeToPowerOff::node)
+                        .filter(node -> !record.isStopped(node))
+                        .toList();
+    }
+}

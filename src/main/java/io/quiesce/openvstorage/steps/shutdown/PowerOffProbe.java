@@ -1,0 +1,100 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Assignment;
+import io.quiesce.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.flush.FlushConsents;
+import io.quiesce.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.openvstorage.volumes.VolumeReport;
+import io.quiesce.openvstorage.volumes.VolumeSample;
+import io.quiesce.openvstorage.volumes.Volumes;
+import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.Sighting;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Gathers the facts that {@link PowerOffPreconditions} needs. */
+@Component
+final class PowerOffProbe {
+
+    /** Keeps the list of excluded volumes somewhat below the length limit of a Linux command line. */
+    private static final int MAX_EXCEPTED = 2000;
+
+    private static final Reading<VolumeReport> NOTHING =
+            new Reading.Read<>(new VolumeReport(Set.of(), List.of(), List.of()));
+
+    private final Transcript transcript;
+    private final FlushConsents consents;
+    private final PresenceProbe presenceProbe;
+    private final MasterCount masters;
+    private final FanOut fanOut;
+
+    PowerOffProbe(
+            Transcript transcript,
+            FlushConsents consents,
+            PresenceProbe presenceProbe,
+            MasterCount masters,
+            FanOut fanOut) {
+        this.transcript = transcript;
+        this.consents = consents;
+        this.presenceProbe = presenceProbe;
+        this.masters = masters;
+        this.fanOut = fanOut;
+    }
+
+    BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, Assignment assignment) {
+        ShutdownPlan plan = debts.plan();
+        String runId = assignment.runId();
+        Set<String> off = transcript.powerOffRequests(runId).keySet();
+        List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
+        Optional<VolumeSample> volumes =
+                debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, assignment)) : Optional.empty();
+        // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
+        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
+        List<Target> earlier = debts.nodesBefore(going);
+
+        Map<Target, Sighting> sightings =
+                earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, assignment.runner());
+        Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty();
+        return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings, quorumLost);
+    }
+
+    /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
+    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
+        Volumes volumes = new Volumes(assignment.runner());
+        String snapshot = LeftoverNames.snapshot(assignment.runId());
+        Set<String> volumesOfOffNodes = plan.pools().stream()
+                .filter(pool -> off.contains(pool.node()))
+                .flatMap(pool -> pool.volumes().stream())
+                .limit(MAX_EXCEPTED)
+                .collect(Collectors.toSet());
+        return PlannedFlush.over(plan, fanOut, (target, pools) -> {
+            if (off.contains(target.node())) {
+                return NOTHING;
+            }
+            Reading<VolumeReport> report = volumes.leftovers(target, pools, snapshot, volumesOfOffNodes);
+            boolean isSilent =
+                    report instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
+            return isSilent && !off.isEmpty() ? NOTHING : report;
+        });
+    }
+
+    /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
+    private Optional<String> quorumLost(ShutdownPlan plan, CommandRunner runner) {
+        QuorumVerdict quorum = masters.without(new Target(plan.cluster(), plan.server()), runner);
+        return quorum instanceof QuorumVerdict.MustStayOn refused ? Optional.of(refused.why()) : Optional.empty();
+    }
+}

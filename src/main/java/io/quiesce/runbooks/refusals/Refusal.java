@@ -1,0 +1,35 @@
+package io.quiesce.runbooks.refusals;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** An exception that refuses a request and leaves everything unchanged. Its message is meant for the requester. */
+public interface Refusal {
+
+    int MAX_DEPTH = 20;
+
+    @Nullable
+    String getMessage();
+
+    /** Returns the id of the run that the request was about; empty if there is none. */
+    default String run() {
+        return "";
+    }
+
+    /** Describes the request if other readers could not tell it from the message alone; otherwise empty. */
+    default String requestDescription() {
+        return "";
+    }
+
+    /** Finds the refusal in a chain of causes. The engine wraps the exceptions of steps and listeners. */
+    static Optional<Refusal> among(Throwable problem) {
+        @Nullable Throwable cause = problem;
+        for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
+            if (cause instanceof Refusal refusal) {
+                return Optional.of(refusal);
+            }
+            cause = cause.getCause();
+        }
+        return Optional.empty();
+    }
+}

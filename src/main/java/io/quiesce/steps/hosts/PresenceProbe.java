@@ -1,0 +1,70 @@
+package io.quiesce.steps.hosts;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandLine;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.FanOut;
+import io.quiesce.command.PresenceListener;
+import io.quiesce.command.Sends;
+import io.quiesce.command.Target;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Node;
+import io.quiesce.power.Power;
+import io.quiesce.power.PowerState;
+import io.quiesce.steps.support.Sighting;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/** Probes nodes with a trivial command, and asks the power control of each node that does not answer. */
+@Sends(value = "true", source = "POSIX")
+@Component
+public final class PresenceProbe {
+
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    private final FanOut fanOut;
+    private final Inventory inventory;
+    private final PresenceListener presenceListener;
+
+    public PresenceProbe(FanOut fanOut, Inventory inventory, PresenceListener presenceListener) {
+        this.fanOut = fanOut;
+        this.inventory = inventory;
+        this.presenceListener = presenceListener;
+    }
+
+    /** @param targets at least one node */
+    public Map<Target, Sighting> ask(Collection<Target> targets, CommandRunner runner) {
+        return fanOut.over(targets, target -> {
+            CommandResult probe = runner.run(target, Command.read("still-there", CommandLine.of("true"), DEADLINE));
+            Sighting sighting =
+                    new Sighting(probe, Sighting.mayBeOff(probe) ? powerOf(target, runner) : Optional.empty());
+            presenceListener.saw(target, sighting.presence());
+            return sighting;
+        });
+    }
+
+    /** Returns the nodes that miss two probes, since a live node may miss one. The targets may be empty. */
+    public Map<Target, Sighting> silentNodes(Collection<Target> targets, CommandRunner runner) {
+        Map<Target, Sighting> silent = Map.of();
+        Collection<Target> left = targets;
+        for (int look = 1; look <= 2 && !left.isEmpty(); look++) {
+            silent = new TreeMap<>(ask(left, runner));
+            silent.values().removeIf(Sighting::answers);
+            left = silent.keySet();
+        }
+        return silent;
+    }
+
+    private Optional<PowerState> powerOf(Target target, CommandRunner runner) {
+        return inventory
+                .cluster(target.cluster())
+                .flatMap(cluster -> cluster.node(target.node()))
+                .filter(Node::canShowItsPower)
+                .map(node -> new Power(runner).read(target));
+    }
+}
