@@ -3,15 +3,16 @@
 A question to the monitors waits until enough of them agree, and one to the manager until one is active. Only the first has a time-out.
 Not recorded, but as Ceph's sources have it: what `fs dump` says without a file system, and `ok-to-stop` while a group is unknown.
 """
-import json
 import sys
 import time
 import zlib
 
 import ceph_cluster
 import node_state
+import plain_json
 from ceph_cluster import Ceph
 from exits import fail
+from plain_json import compact
 
 FLAGS = {"pause": "pauserd,pausewr", "noup": "", "nodown": "", "noout": "", "noin": "", "nobackfill": "", "norebalance": "", "norecover": "", "noscrub": "", "nodeep-scrub": ""}
 ALWAYS_SET = "sortbitwise,recovery_deletes,purged_snapdirs,pglog_hardlimit"
@@ -30,12 +31,8 @@ class Refused(Exception):
         self.code, self.text, self.out = code, text, out
 
 
-def compact(value):
-    return json.dumps(value, separators=(",", ":"))
-
-
 def pretty(value):
-    return json.dumps(value, indent=4)
+    return plain_json.dumps(value, 4)
 
 
 def span(seconds):

@@ -30,6 +30,11 @@ def loads(text):
     return value
 
 
+def compact(value):
+    """One line without spaces."""
+    return "".join(_json.make_encoder(None, None, _quoted, None, ":", ",", False, False, True)(value, 0))
+
+
 def dumps(value, indent=None, level=0):
     """One line, or pretty-printed when indent is given."""
     if isinstance(value, str):
@@ -43,7 +48,7 @@ def dumps(value, indent=None, level=0):
     if isinstance(value, (int, float)):
         return repr(value)
     if isinstance(value, dict):
-        opening, closing, parts = "{", "}", [_quoted(key) + ": " + dumps(each, indent, level + 1) for key, each in value.items()]
+        opening, closing, parts = "{", "}", [_quoted(str(key)) + ": " + dumps(each, indent, level + 1) for key, each in value.items()]
     else:
         opening, closing, parts = "[", "]", [dumps(each, indent, level + 1) for each in value]
     if not parts:

@@ -8,6 +8,7 @@ import brokers
 import inferred
 import node_state
 import plain_json
+import plain_json
 import services
 from brokers import rabbit
 from exits import fail
@@ -314,9 +315,7 @@ def new_application(quiet, command):
 
 def new_cluster_status(quiet, as_json):
     if as_json:
-        import json
-
-        print(json.dumps(new_json(), separators=(",", ":")))
+        print(plain_json.compact(new_json()))
         return 0
     if not quiet:
         print("Cluster status of node %s ..." % rabbit(node_state.NODE))

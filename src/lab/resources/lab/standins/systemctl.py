@@ -3,7 +3,6 @@
 Copies the recorded outputs sysd-*: exit codes 0, 3 and 4, `is-active` with several units, `show -p`, the head of `status`.
 A pattern matches only loaded units, so it misses inactive ones (recorded on hosts of Ceph).
 """
-import fnmatch
 import os
 import sys
 import time
@@ -42,6 +41,8 @@ def resolve_units(units):
     found = []
     for unit in units:
         if any(mark in unit for mark in "*?["):
+            import fnmatch
+
             found += [name for name in services.declared() if fnmatch.fnmatchcase(full(name), unit) and state_of(name)[0] != "inactive"]
         else:
             found.append(unit)
