@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
 /** The text of a diagram. Markup that is never closed matches to the end of the text, so each search is linear. Pure. */
@@ -34,6 +33,8 @@ public final class DiagramText {
 
     private static final Pattern DOCUMENT_TYPE =
             Pattern.compile("\\A(?:\\s++|<\\?.*?(?:\\?>|\\z)|<!--.*?(?:-->|\\z))*+<!DOCTYPE", Pattern.DOTALL);
+
+    private static final DiagramParser PARSER = new DiagramParser();
 
     private DiagramText() {}
 
@@ -77,6 +78,7 @@ public final class DiagramText {
 
     /** Parses a diagram. Throws {@link org.camunda.bpm.model.xml.ModelException} if the text is not BPMN. */
     public static BpmnModelInstance read(String text) {
-        return Bpmn.readModelFromStream(new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
+        return PARSER.parseModelFromStream(
+                new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
     }
 }

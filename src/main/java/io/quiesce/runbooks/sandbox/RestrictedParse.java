@@ -27,6 +27,9 @@ final class RestrictedParse extends BpmnParse {
 
     RestrictedParse(BpmnParser parser) {
         super(parser);
+        this.parser = new CompiledSchemaParser(parser);
+        // that parser has the schema already
+        this.schemaResource = null;
     }
 
     @Override
