@@ -67,6 +67,13 @@ public final class HeldActs {
                         : result);
     }
 
+    /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */
+    public boolean earlierHasLine(Assignment assignment, Target target, String job, String line) {
+        return earlierCopy(assignment, target, job, Duration.ofSeconds(1))
+                .filter(copy -> copy.line().equals(line))
+                .isPresent();
+    }
+
     /** Whether the change is known to run no longer, with or without an exit code. */
     public static boolean hasEnded(CommandResult result) {
         return result instanceof Exited || (result instanceof ConnectionLost lost && lost.hasEnded());

@@ -100,8 +100,13 @@ final class CommandRetries {
     Optional<CommandResult> earlierResult(
             Assignment assignment, CommandOrder order, CommandProgress progress, Target target) {
         Optional<CommandResult> earlier = held.awaitEarlier(assignment, target, order.line(), POLL);
-        if (earlier.filter(result -> !HeldActs.hasEnded(result) || (progress.isRetry() && order.isExpected(result)))
-                .isPresent()) {
+        if (earlier.filter(result -> !HeldActs.hasEnded(result)).isPresent()) {
+            return earlier;
+        }
+        // a copy with other values, which somebody skipped, is waited for but has not done this command's work
+        if (progress.isRetry()
+                && earlier.filter(order::isExpected).isPresent()
+                && held.earlierHasLine(assignment, target, order.line(), order.filled(order.line(), target))) {
             return earlier;
         }
         if (!progress.onlyAwaited().contains(target.node())) {

@@ -193,6 +193,21 @@ class CommandRetriesTest {
     }
 
     @Test
+    void theSuccessOfASkippedCopyDoesNotCountForACommandWithOtherValues() {
+        inputs.putAll(Map.of("nodes", "n1", "command", "dump {{database}}"));
+        nodes.when("dump .?orders.?").answers(RUNNING, RUNNING, DONE);
+        commands.placeholders.put("database", List.of("orders"));
+        commands.answer(failedVisit(), "skip");
+        commands.placeholders.put("database", List.of("ledger"));
+
+        assertThat(answerAndVisit("retry").failure()).isEmpty();
+
+        assertThat(nodes.lines("n1"))
+                .filteredOn(line -> line.contains("ledger"))
+                .hasSize(1);
+    }
+
+    @Test
     void aReadOnlyCommandIsAskedAfreshEverywhere() {
         inputs.put("acts", "no");
         nodes.when("n2", "go").answers(FAILED, DONE);

@@ -23,6 +23,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +37,9 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 final class CommandsInMemory {
 
     static final String RUN = "run of test-ovs";
+
+    /** The values that fill the placeholders of a command. */
+    final Map<String, List<String>> placeholders = new HashMap<>();
 
     private final ControllersInMemory kept = new ControllersInMemory();
     private final DataSource database = PlansInMemory.database();
@@ -58,7 +63,8 @@ final class CommandsInMemory {
         Clock clock = Clock.fixed(Instant.EPOCH.plus(waited), ZoneOffset.UTC);
         HeldActs held = new HeldActs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions, transcript, clock);
-        CommandOrder order = CommandOrderReader.read(assignment, PlanFixtures.whole(PlanFixtures.TEST_OVS), Map.of());
+        CommandOrder order =
+                CommandOrderReader.read(assignment, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
         return new CommandTurns(values, retries, new FanOut(Runnable::run, 1), transcript, clock)
                 .next(assignment, order);
     }
