@@ -2,7 +2,6 @@ package io.quiesce.lease;
 
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
-import java.util.UUID;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -16,14 +15,14 @@ public final class ControllersInMemory {
     private final JdbcClient jdbc;
     private final Transcript transcript;
 
-    ControllersInMemory(String url) {
-        database = PlansInMemory.migrated(url);
+    ControllersInMemory(DataSource database) {
+        this.database = database;
         jdbc = JdbcClient.create(database);
         transcript = PlansInMemory.transcript(database, Clock.systemUTC());
     }
 
     public ControllersInMemory() {
-        this("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+        this(PlansInMemory.database());
     }
 
     public Controllers controllers() {

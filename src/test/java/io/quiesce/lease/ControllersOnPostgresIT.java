@@ -1,13 +1,18 @@
 package io.quiesce.lease;
 
 import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 @Tag("matrix")
 class ControllersOnPostgresIT extends ControllersTest {
 
     @Override
     Controllers empty() {
-        return new ControllersInMemory(Postgres.empty().url()).controllers();
+        DataSource database = new DriverManagerDataSource(Postgres.empty().url());
+        Flyway.configure().dataSource(database).load().migrate();
+        return new ControllersInMemory(database).controllers();
     }
 }

@@ -1,13 +1,11 @@
 package io.quiesce.lease;
 
+import io.quiesce.transcript.TestRows;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
-import java.util.UUID;
 import javax.sql.DataSource;
-import org.flywaydb.core.Flyway;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The plans and machines of a test's own database. */
 public final class PlansInMemory {
@@ -16,13 +14,7 @@ public final class PlansInMemory {
 
     /** Returns a new database that has all tables. */
     public static DataSource database() {
-        return migrated("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
-    }
-
-    static DataSource migrated(String url) {
-        DataSource database = new DriverManagerDataSource(url);
-        Flyway.configure().dataSource(database).load().migrate();
-        return database;
+        return TestRows.migratedDatabase();
     }
 
     public static Plans plans(DataSource database, Clock clock) {

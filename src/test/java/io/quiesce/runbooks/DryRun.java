@@ -7,10 +7,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.delegate.BpmnError;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.history.HistoricActivityInstance;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
@@ -31,24 +34,37 @@ public final class DryRun implements AutoCloseable {
     /** More jobs than any path through a diagram needs. */
     private static final int MAX_JOBS = 200;
 
+    /** Shared, because building an engine takes ten times as long as a dry run. So only one dry run can be open. */
+    private static final ProcessEngine ENGINE = buildEngine();
+
+    private static final AtomicReference<DryRun> OPEN = new AtomicReference<>();
+
     private final Map<String, JavaDelegate> told = new HashMap<>();
     private final List<String> steps = new ArrayList<>();
-    private final ProcessEngine engine;
+    private final String deploymentId;
     private String run = "";
 
     /** @param resources diagrams and forms, by file name */
     public DryRun(Map<String, String> resources) {
+        assertThat(OPEN.get()).as("a dry run that was not closed").isNull();
+        DeploymentBuilder deployment = ENGINE.getRepositoryService().createDeployment();
+        resources.forEach(deployment::addString);
+        deploymentId = deployment.deploy().getId();
+        OPEN.set(this);
+    }
+
+    private static ProcessEngine buildEngine() {
         StandaloneInMemProcessEngineConfiguration configuration = new StandaloneInMemProcessEngineConfiguration();
-        String name = "dry-run-" + UUID.randomUUID();
-        configuration.setProcessEngineName(name);
-        configuration.setJdbcUrl("jdbc:h2:mem:" + name);
-        configuration.setBeans(new HashMap<>(beans()));
+        configuration.setProcessEngineName("dry-run");
+        configuration.setJdbcUrl("jdbc:h2:mem:dry-run;DB_CLOSE_DELAY=-1");
+        Map<Object, Object> beans = new HashMap<>();
+        for (String step : StepCatalogue.in("io.quiesce.**.steps").names()) {
+            beans.put(step, (JavaDelegate) execution -> OPEN.get().perform(step, execution));
+        }
+        configuration.setBeans(beans);
         // the engine adds listeners of its own
         configuration.setCustomPostBPMNParseListeners(new ArrayList<>(List.of(new TellingEnds())));
-        engine = configuration.buildProcessEngine();
-        DeploymentBuilder deployment = engine.getRepositoryService().createDeployment();
-        resources.forEach(deployment::addString);
-        deployment.deploy();
+        return configuration.buildProcessEngine();
     }
 
     private static final class TellingEnds extends AbstractBpmnParseListener {
@@ -58,21 +74,12 @@ public final class DryRun implements AutoCloseable {
         }
     }
 
-    private Map<String, JavaDelegate> beans() {
-        Map<String, JavaDelegate> beans = new HashMap<>();
-        for (String step : StepCatalogue.in("io.quiesce.**.steps").names()) {
-            beans.put(step, execution -> {
-                Object group = execution.getVariable("group");
-                Object position = execution.getVariable("position");
-                steps.add(Stream.of(step, group, position)
-                        .filter(word -> word != null)
-                        .map(Object::toString)
-                        .reduce((all, word) -> all + " " + word)
-                        .orElseThrow());
-                told.getOrDefault(step, nothing -> {}).execute(execution);
-            });
-        }
-        return beans;
+    private void perform(String step, DelegateExecution execution) throws Exception {
+        steps.add(Stream.of(step, execution.getVariable("group"), execution.getVariable("position"))
+                .filter(Objects::nonNull)
+                .map(Object::toString)
+                .collect(Collectors.joining(" ")));
+        told.getOrDefault(step, nothing -> {}).execute(execution);
     }
 
     /** Sets the behaviour of a step. */
@@ -94,7 +101,7 @@ public final class DryRun implements AutoCloseable {
     }
 
     public DryRun start(String runbook, Map<String, Object> variables) {
-        run = engine.getRuntimeService()
+        run = ENGINE.getRuntimeService()
                 .startProcessInstanceByKey(runbook, "lab", variables)
                 .getId();
         return settled();
@@ -102,38 +109,38 @@ public final class DryRun implements AutoCloseable {
 
     /** Answers a task that must be open. */
     public DryRun answer(String task, String decision) {
-        engine.getTaskService()
+        ENGINE.getTaskService()
                 .complete(open(task).getId(), Map.of("decision", decision, "comment", "as the test says"));
         return settled();
     }
 
     private Task open(String task) {
         assertThat(tasks()).contains(task);
-        return engine.getTaskService().createTaskQuery().taskDefinitionKey(task).singleResult();
+        return ENGINE.getTaskService().createTaskQuery().taskDefinitionKey(task).singleResult();
     }
 
     /** The tasks that wait for a person. */
     List<String> tasks() {
-        return engine.getTaskService().createTaskQuery().list().stream()
+        return ENGINE.getTaskService().createTaskQuery().list().stream()
                 .map(Task::getTaskDefinitionKey)
                 .toList();
     }
 
     /** Lets a timer fire that must be waiting. */
     DryRun fire(String timer) {
-        Job job = engine.getManagementService()
+        Job job = ENGINE.getManagementService()
                 .createJobQuery()
                 .timers()
                 .activityId(timer)
                 .singleResult();
         assertThat(job).as(timer).isNotNull();
-        engine.getManagementService().executeJob(job.getId());
+        ENGINE.getManagementService().executeJob(job.getId());
         return settled();
     }
 
     /** Sends the run the message that its abort handler waits for. */
     DryRun abort() {
-        engine.getRuntimeService()
+        ENGINE.getRuntimeService()
                 .createMessageCorrelation("Abort")
                 .processInstanceId(run)
                 .correlate();
@@ -143,11 +150,11 @@ public final class DryRun implements AutoCloseable {
     private DryRun settled() {
         for (int job = 0; job < MAX_JOBS; job++) {
             List<Job> queued =
-                    engine.getManagementService().createJobQuery().messages().list();
+                    ENGINE.getManagementService().createJobQuery().messages().list();
             if (queued.isEmpty()) {
                 return this;
             }
-            engine.getManagementService().executeJob(queued.get(0).getId());
+            ENGINE.getManagementService().executeJob(queued.get(0).getId());
         }
         throw new AssertionError("the run goes round in circles: " + steps);
     }
@@ -160,7 +167,7 @@ public final class DryRun implements AutoCloseable {
     /** Returns the id of the end event that the run reached. Fails if the run has not ended. */
     public String end() {
         assertThat(tasks()).isEmpty();
-        assertThat(engine.getRuntimeService()
+        assertThat(ENGINE.getRuntimeService()
                         .createProcessInstanceQuery()
                         .processInstanceId(run)
                         .count())
@@ -171,7 +178,7 @@ public final class DryRun implements AutoCloseable {
 
     /** Returns the last value of a variable of the root process. */
     String variable(String name) {
-        return String.valueOf(engine.getHistoryService()
+        return String.valueOf(ENGINE.getHistoryService()
                 .createHistoricVariableInstanceQuery()
                 .processInstanceId(run)
                 .variableName(name)
@@ -181,7 +188,7 @@ public final class DryRun implements AutoCloseable {
 
     /** Returns the history of an element that was reached once. */
     public HistoricActivityInstance reached(String element) {
-        return engine.getHistoryService()
+        return ENGINE.getHistoryService()
                 .createHistoricActivityInstanceQuery()
                 .activityId(element)
                 .singleResult();
@@ -189,6 +196,7 @@ public final class DryRun implements AutoCloseable {
 
     @Override
     public void close() {
-        engine.close();
+        OPEN.set(null);
+        ENGINE.getRepositoryService().deleteDeployment(deploymentId, true, true, true);
     }
 }

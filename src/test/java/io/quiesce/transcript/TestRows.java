@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -16,10 +17,23 @@ public final class TestRows {
         return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     }
 
+    /** Replays the result of the migrations, which is many times faster than running them. */
     public static DataSource migratedDatabase() {
         DataSource database = emptyDatabase();
-        migrate(database, "latest");
+        new JdbcTemplate(database).execute(Migrated.SCRIPT);
         return database;
+    }
+
+    /** Migrates one database on first use. */
+    private static final class Migrated {
+
+        static final String SCRIPT = dump();
+
+        private static String dump() {
+            DataSource database = emptyDatabase();
+            migrate(database, "latest");
+            return String.join("\n", texts(JdbcClient.create(database), "script nopasswords nosettings"));
+        }
     }
 
     public static void migrate(DataSource database, String version) {
