@@ -32,6 +32,7 @@ import java.util.stream.StreamSupport;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.Activity;
+import org.camunda.bpm.model.bpmn.instance.Association;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
@@ -75,6 +76,7 @@ import org.camunda.bpm.model.bpmn.instance.di.Waypoint;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the diagrams and forms against the rules that the Java code and the editors rely on. */
@@ -202,6 +204,26 @@ class ProcessModelTest {
                 .allSatisfy(node -> assertThat(node.getName()).as(node.getId()).isNotBlank());
         assertThat(answers())
                 .allSatisfy(flow -> assertThat(flow.getName()).as(flow.getId()).isNotBlank());
+    }
+
+    @Test
+    void labelsUseTheWordsOfOperators() {
+        assertThat(all(FlowElement.class))
+                .filteredOn(element -> element.getName() != null && !(element instanceof EndEvent))
+                .extracting(FlowElement::getName)
+                .allSatisfy(label -> assertThat(label)
+                        .doesNotContainPattern("(?i)\\b(lease|survey|look|sample|arm|renew|mend|act|cut off)\\b"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vxvm-clean-leave.bpmn, Call_LeaveCluster", "leave-cluster.bpmn, Task_LeaveCluster"})
+    void thePointOfNoReturnIsMarked(String file, String element) {
+        assertThat(MODELS.get(file).getModelElementsByType(Association.class))
+                .singleElement()
+                .satisfies(line -> {
+                    assertThat(line.getSource().getId()).isEqualTo(element);
+                    assertThat(line.getTarget().getTextContent()).contains("Point of no return");
+                });
     }
 
     @Test
@@ -564,6 +586,7 @@ class ProcessModelTest {
 
             assertThat(model.getModelElementsByType(BpmnEdge.class))
                     .as(file)
+                    .filteredOn(edge -> edge.getBpmnElement() instanceof SequenceFlow)
                     .isNotEmpty()
                     .allSatisfy(edge -> {
                         SequenceFlow flow = (SequenceFlow) edge.getBpmnElement();
@@ -830,7 +853,8 @@ class ProcessModelTest {
 
     private static Map<FlowNode, Bounds> boundsByNode(BpmnModelInstance model) {
         Map<FlowNode, Bounds> drawn = new HashMap<>();
-        model.getModelElementsByType(BpmnShape.class)
+        model.getModelElementsByType(BpmnShape.class).stream()
+                .filter(shape -> shape.getBpmnElement() instanceof FlowNode)
                 .forEach(shape -> drawn.put((FlowNode) shape.getBpmnElement(), shape.getBounds()));
         assertThat(drawn.keySet()).containsAll(model.getModelElementsByType(FlowNode.class));
         return drawn;

@@ -10,7 +10,7 @@
  * <ul>
  *   <li>A step is not a {@code JavaDelegate}. A delegate holds a transaction, a thread and the lock of its job while a
  *       host works. If the lock runs out or the commit fails, Camunda runs the delegate again, with all its commands.
- *   <li>A task that talks to no host, such as <i>Take lease</i>, is a plain delegate.
+ *   <li>A task that talks to no host, such as <i>Lock cluster</i>, is a plain delegate.
  *   <li>After a crash the step runs again and looks before it acts. Its acts have the same ids as before, so no host
  *       starts them twice.
  *   <li>An engine that is silent for too long loses its steps to others, although it may still live. This is safe,

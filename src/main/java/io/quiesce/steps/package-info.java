@@ -23,10 +23,10 @@
  *   <li>{@link io.quiesce.execution.api.Described} on the class defines it. {@code StepDescriptionsTest} compares that with the
  *       code. The test sees names and no conditions: a variable that a step sets in only one branch counts as set. It
  *       finds a name only as a literal, in {@code assignment.input("x")} or in {@code Outcome.done(Map.of("x", …))}.
- *   <li>The element templates and {@code docs/steps.md} are generated from the descriptions. They are checked in,
+ *   <li>The element templates and the reference pages are generated from the descriptions. They are checked in,
  *       because Camunda Modeler needs them beside the diagrams. A build only compares them: a build that wrote them
  *       would hide the difference.
- *   <li>A published template never changes without a new version. Otherwise the Modeler does not offer the
+ *   <li>What a template writes never changes without a new version. Otherwise the Modeler does not offer the
  *       update.
  *   <li>The Modeler hides the inputs of a task that has a template. So each value that an editor gives is a field
  *       of the template, even one that only hands a variable on, such as {@code ${group}}.

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.ChosenTemplate;
 import io.quiesce.runbooks.folder.WholeRunbook;
+import io.quiesce.steps.templates.ChosenTemplate;
 import java.util.Map;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;

@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 
 /**
  * Describes a step for editors, who read no Java. Every class that a diagram may name in {@code
- * camunda:delegateExpression} has this annotation. It is the only source of the step's element template, its section in
- * {@code docs/steps.md} and its deployment checks. Read by {@code StepCatalogue}.
+ * camunda:delegateExpression} has this annotation. It is the only source of the step's element template, its entry in
+ * the reference and its deployment checks. Read by {@code StepCatalogue}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -19,8 +19,14 @@ public @interface Described {
     /** The label in the Modeler: verb and object. */
     String name();
 
-    /** The version of the element template. Raise it whenever the template changes. */
+    /** The version of the element template. Raise it when what the template writes or accepts changes, not its words. */
     int version() default 1;
+
+    /** Further words by which the Modeler's search finds the step. */
+    String[] keywords() default {};
+
+    /** Whether a shared step is only a part of a phase, which editors call instead. The Modeler lists it last. */
+    boolean internal() default false;
 
     /** The description of the step, in plain sentences. */
     String text();

@@ -26,6 +26,8 @@ public record StepDescription(
         int version,
         String name,
         String text,
+        List<String> keywords,
+        boolean internal,
         List<StepInput> inputs,
         InputCheck check,
         Map<String, String> sets,
@@ -42,6 +44,7 @@ public record StepDescription(
             throw new IllegalArgumentException(
                     "the step '%s' has version %d; versions begin at 1".formatted(bean, version));
         }
+        keywords = List.copyOf(keywords);
         inputs = List.copyOf(inputs);
         sets = Collections.unmodifiableMap(new LinkedHashMap<>(sets));
         Set<String> names = new HashSet<>();
@@ -68,6 +71,8 @@ public record StepDescription(
                 described.version(),
                 described.name(),
                 described.text(),
+                List.of(described.keywords()),
+                described.internal(),
                 inputs,
                 BeanUtils.instantiateClass(described.check()),
                 sets,

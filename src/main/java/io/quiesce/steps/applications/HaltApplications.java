@@ -21,11 +21,11 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Halt applications",
+        keywords = {"stop", "service"},
         version = 2,
-        text = "The step halts the applications of the inventory, one after the other in their order, on each of "
-                + "the chosen nodes where they run. It waits until each halt command has ended and the application is gone, "
-                + "for as long as the inventory's timeout says. It remembers which "
-                + "ran where, so that Start applications starts just these.",
+        text = "Halts the applications of the inventory in their order, on each chosen node where "
+                + "they run. It waits until each is gone, up to the inventory's timeout. It records "
+                + "which ran where, so that just these are started again.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,

@@ -23,12 +23,12 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Start applications",
+        name = "Start halted applications",
+        keywords = {"service"},
         version = 2,
-        text = "The step starts the applications that earlier runs on this cluster have halted, on the nodes where"
-                + " they ran, and in the opposite order. Where several runs have halted the same one, the last of "
-                + "them counts. The step waits until each start command has ended and the application runs. "
-                + "It leaves alone what runs already. It starts nothing that did not run before.",
+        text = "Starts the applications that earlier runs on this cluster have halted, on the nodes "
+                + "where they ran, in reverse order. If several runs halted the same one, the last "
+                + "counts. It waits until each runs, and leaves alone what runs already.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,

@@ -2,6 +2,7 @@ package io.quiesce.steps.command;
 
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
@@ -15,18 +16,16 @@ import org.springframework.stereotype.Component;
 
 /** Takes its command from the call of the phase, so that an editor draws only one box. */
 @Described(
-        name = "Act by a command",
-        text = "The step runs one command line that changes something, as Run command on nodes does. "
-                + "The command stands in the call of the phase.",
+        name = "Run the command",
+        internal = true,
+        text = "Runs one command that changes something. The call of its phase names the command.",
         check = CommandInputs.OfAct.class,
         inputs = {
             @Described.Input(
                     name = "nodes",
                     label = "Nodes",
                     group = "Where",
-                    text = "Which nodes run the command. all: every node of the cluster. node: the one that a person "
-                            + "chose at the start. You can also write roles of the inventory and names, separated by "
-                            + "commas.",
+                    text = "Where the command runs. " + InputHelp.NODES,
                     kind = InputKind.NODES,
                     required = true,
                     variable = true,
@@ -46,10 +45,9 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text =
-                            "One line for the shell of the node. "
-                                    + CommandInputs.VALUES
-                                    + " A person may have it sent again where it failed, so write a command that may be repeated.",
+                    text = "What to run. "
+                            + InputHelp.COMMAND
+                            + " A person may have it sent again where it failed, so make it safe to repeat.",
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,
@@ -58,9 +56,9 @@ import org.springframework.stereotype.Component;
                     ofCall = true),
             @Described.Input(
                     name = "within",
-                    label = "Within",
+                    label = "Timeout",
                     group = "What",
-                    text = "How long the command may take, as an ISO-8601 duration such as PT10M. P7D at the most.",
+                    text = "How long the command may take. The maximum is P7D.",
                     kind = InputKind.DURATION,
                     variable = true,
                     defaultValue = "PT10M",

@@ -2,6 +2,7 @@ package io.quiesce.steps.command;
 
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
@@ -19,31 +20,29 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Run command on nodes",
+        keywords = {"ssh", "shell", "check", "read-only"},
         version = 5,
-        text = "The step runs one command line on nodes of the cluster that the run holds. "
-                + "A read-only command may be repeated, and is killed when its time is over. "
-                + "A change goes on when its time is over. Each time the run reaches the task, a change starts "
-                + "at most once on each node. This holds even if the connection is lost or the engine "
-                + "starts again. A retry after a failure waits for a copy that still runs, and leaves the nodes "
-                + "alone where the change has finished. If the run reaches the task again after a success or a "
-                + "skip, the change is sent again. So write a change that may be repeated.",
+        text = "Runs one command line on nodes. A read-only command may be repeated, and is killed "
+                + "at its timeout. A change keeps running after its timeout. Each time the run reaches "
+                + "the task, a change starts at most once on each node, even if the connection is lost "
+                + "or the engine restarts. A retry after a failure waits for a copy that still runs, "
+                + "and skips the nodes where it has finished. If the run reaches the task again after a"
+                + " success or a skip, the change is sent again, so make it safe to repeat.",
         check = CommandInputs.class,
         inputs = {
             @Described.Input(
                     name = "nodes",
                     label = "Nodes",
                     group = "Where",
-                    text = "Which nodes run the command. all: every node of the cluster. node: the one that a person "
-                            + "chose at the start, if the runbook is for one node. You can also write a role of the "
-                            + "inventory, such as master, or names separated by commas.",
+                    text = "Where the command runs. " + InputHelp.NODES,
                     kind = InputKind.NODES,
                     required = true),
             @Described.Input(
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text = "One line for the shell of the node. "
-                            + CommandInputs.VALUES
+                    text = "What to run. "
+                            + InputHelp.COMMAND
                             + " {{each}} is the node that runs the line. Each value arrives as one argument, so write"
                             + " no quotes around it. The engine would replace ${...} and #{...}, so they are refused."
                             + " Write $NAME for a variable of the shell, and -- before a value that may begin with a hyphen."
@@ -56,17 +55,15 @@ import org.springframework.stereotype.Component;
                     name = "acts",
                     label = "Does it change something?",
                     group = "What",
-                    text = "You must choose. no: it only reads, and may be repeated. yes: it is a change, which needs "
-                            + "the approval and is started once.",
+                    text = "You must choose. no: a read-only command. yes: a change, which needs the approval.",
                     kind = InputKind.CHOICE,
                     choices = {"no", "yes"}),
             @Described.Input(
                     name = "within",
-                    label = "Within",
+                    label = "Timeout",
                     group = "What",
-                    text = "How long the command may take, as an ISO-8601 duration such as PT1M. Meanwhile the step "
-                            + "tries again each node that does not answer. PT10M at the most for a read, P7D for an "
-                            + "act.",
+                    text = "How long the command may take. Meanwhile a node that does not answer is retried. The"
+                            + " maximum is PT10M for a read-only command, P7D for a change.",
                     kind = InputKind.DURATION,
                     defaultValue = "PT1M"),
             @Described.Input(
@@ -101,9 +98,9 @@ import org.springframework.stereotype.Component;
                     name = "before",
                     label = "Check before each node",
                     group = "Pace",
-                    text = "A line that has to exit 0 before the command is sent to a node, such as ceph osd "
-                            + "ok-to-stop. {{each}} is that node. If the line says no, the command is not sent, and "
-                            + "the step fails or notes it, as chosen under If it ends otherwise.",
+                    text = "Must exit 0 before the command is sent to a node, such as ceph osd ok-to-stop. "
+                            + "{{each}} is that node. If not, the command is not sent, and If it ends otherwise "
+                            + "applies.",
                     kind = InputKind.TEXT,
                     pattern = CommandInputs.COMMAND,
                     message = CommandInputs.ONE_LINE),
@@ -111,8 +108,8 @@ import org.springframework.stereotype.Component;
                     name = "after",
                     label = "Check after each node",
                     group = "Pace",
-                    text = "A line that has to exit 0 before the next node may follow. It is run again and again "
-                            + "until then, within the same time as the command.",
+                    text = "Must exit 0 before the next node may follow. It is polled until then, within the "
+                            + "command's timeout.",
                     kind = InputKind.TEXT,
                     pattern = CommandInputs.COMMAND,
                     message = CommandInputs.ONE_LINE),

@@ -11,6 +11,7 @@ import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
@@ -35,9 +36,11 @@ import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Sample by a command",
+        name = "Poll with the command",
+        internal = true,
         version = 2,
-        text = "The step asks nodes how much is left to wait for. The command stands in the call of Wait until.",
+        text = "Asks nodes how much is left to wait for, with the command that the call of the phase"
+                + " Wait until names.",
         check = CommandInputs.class,
         parts = Drains.class,
         inputs = {
@@ -45,7 +48,7 @@ import org.springframework.stereotype.Component;
                     name = "nodes",
                     label = "Nodes",
                     group = "Where",
-                    text = "Which nodes may be asked. You can write all, node, a role, or names.",
+                    text = "The nodes that may be asked. " + InputHelp.NODES,
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,
@@ -65,8 +68,7 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text = "One line for the shell of the node. It only reads, and is run again and again. "
-                            + CommandInputs.VALUES,
+                    text = "A read-only command, which is run repeatedly. " + InputHelp.COMMAND,
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true,

@@ -31,8 +31,8 @@ import org.springframework.stereotype.Component;
                 @Described.Input(
                         name = "drainRebasedAt",
                         label = "Waiting anew since",
-                        text = "When a person last chose to wait, as the step that arms the limit again writes it."
-                                + " From then on the run counts whether anything moves.",
+                        text = "When a person last chose to wait, as Reset wait timeout writes it. From then on the "
+                                + "run counts whether anything moves.",
                         kind = InputKind.TEXT,
                         variable = true),
         sets = {
@@ -40,7 +40,7 @@ import org.springframework.stereotype.Component;
             @Described.Sets(
                     name = "drainStuck",
                     text = "true if nothing has become less for too long (quiesce.drain.stuck-after)"),
-            @Described.Sets(name = "nextSample", text = "how long to wait until the next sample, as a duration"),
+            @Described.Sets(name = "nextSample", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "drain",
                     text = "what is left, the trend and the forecast, for the form of the decision")

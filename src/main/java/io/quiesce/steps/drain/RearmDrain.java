@@ -8,8 +8,9 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Arm the limit of a drain again",
-        text = "A person chose to wait: from now on it counts afresh whether anything moves. It asks no node.",
+        name = "Reset wait timeout",
+        internal = true,
+        text = "Restarts the watch for progress after a person chose to wait. It asks no node.",
         sets = {
             @Described.Sets(name = "drainRebasedAt", text = "now"),
             @Described.Sets(name = "drainStuck", text = "false")

@@ -20,9 +20,11 @@ import org.springframework.stereotype.Component;
 /** Runs after a run is aborted or abandoned. Also names the steps whose effects remain, such as a flag they set. */
 @Described(
         name = "Clean up",
-        text = "Ends what the run still does on the nodes and removes what it created there: snapshots, "
-                + "job directories, files of probes. What cannot be removed is named in the run. A cluster "
-                + "on which an act may go on is kept until an administrator has looked.",
+        keywords = {"abort", "abandon"},
+        text = "Stops what the run still does on the nodes, and removes what it created there: "
+                + "snapshots, job directories, test files. The run names what cannot be removed. If a "
+                + "change may still be running, the cluster stays locked until an administrator has "
+                + "checked it.",
         destructive = true,
         raisesStepFailed = false)
 @Component

@@ -3,6 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.command.FilledLine;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Messenger;
 import io.quiesce.execution.api.Outcome;
@@ -10,7 +11,6 @@ import io.quiesce.execution.api.RunbookMessage;
 import io.quiesce.execution.api.Step;
 import io.quiesce.lease.Lease;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -18,10 +18,11 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Notify people",
-        text = "The step tells groups of people something, by mail or by webhook. The message also names the "
-                + "cluster, the reason, the person who started the run, and the run. The run goes on at once. If a "
-                + "mail server is away, the message is sent again later. If a group has no address, a note of the run"
-                + " says so. The groups are also told how the run ends.",
+        keywords = {"notification", "mail", "webhook"},
+        text = "Sends a notification to groups, by mail or webhook, and goes on at once. It also "
+                + "names the cluster, the reason, the run and who started it. If a mail server is down,"
+                + " it is sent again later. A note of the run names a group without an address. The "
+                + "groups are also told how the run ends.",
         inputs = {
             @Described.Input(
                     name = "groups",
@@ -39,7 +40,7 @@ import org.springframework.stereotype.Component;
                     label = "Text",
                     group = "Message",
                     text = "The first line is the title. "
-                            + CommandInputs.PLACEHOLDERS
+                            + InputHelp.PLACEHOLDERS
                             + " A name without a value stays as it is written.",
                     kind = InputKind.TEXT,
                     required = true,

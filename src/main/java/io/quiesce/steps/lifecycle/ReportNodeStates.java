@@ -25,8 +25,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Record state of nodes",
         version = 2,
-        text = "The step notes in the run whether each node of the cluster is up, down or not known. If "
-                + "a node was to leave, the step also notes what was taken from it.",
+        text = "Notes in the run whether each node is up, down or unknown. If a node was to leave, "
+                + "it also notes what was stopped or moved there.",
         sets = {
             @Described.Sets(name = "nodeStates", text = "the state of each node, by its name"),
             @Described.Sets(

@@ -22,13 +22,13 @@ import org.springframework.stereotype.Component;
 
 /** A runbook that another runbook calls takes no lease. It works under the lease of the calling run. */
 @Described(
-        name = "Take lease",
+        name = "Lock cluster",
+        keywords = {"lease", "start"},
         version = 3,
-        text = "The step checks what the run was started with. Then it takes the right to do maintenance "
-                + "on the cluster. Both happen in the transaction of the start. The step refuses the start "
-                + "with a sentence if something is wrong or another run holds the cluster. It has to be the "
-                + "first task of a runbook. It is the only step that is not asynchronous. The runbook says "
-                + "which inputs there are.",
+        text = "Validates the start variables and takes the cluster lock. The start is refused if a "
+                + "variable is wrong or another run holds the lock. It must be the first task of a "
+                + "runbook, and is the only step that is not asynchronous. The runbook decides which "
+                + "variables there are.",
         inputs = {
             @Described.Input(
                     name = "cluster",
@@ -47,7 +47,7 @@ import org.springframework.stereotype.Component;
             @Described.Input(
                     name = "drainLimit",
                     label = "Drain limit",
-                    text = "How long a drain may take before a person is asked; 7 days at the most.",
+                    text = "How long a drain may take before a person is asked; the maximum is 7 days.",
                     kind = InputKind.DURATION,
                     variable = true,
                     defaultValue = "PT30M"),

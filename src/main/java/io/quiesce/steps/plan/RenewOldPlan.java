@@ -26,11 +26,12 @@ import org.springframework.stereotype.Component;
 
 /** The approval carries over to the new plan only if {@link PlanChanges} finds no change that needs another. */
 @Described(
-        name = "Renew old plan",
-        text = "The step stands behind the approval of a plan. A plan that is younger than quiesce.plan.fresh-for "
-                + "passes at once. For an older one the step surveys the cluster again. If something has changed that "
-                + "a person has to agree to, the step raises StepFailed and changes planView. The way then leads "
-                + "back to Approve plan.")
+        name = "Recheck plan if old",
+        keywords = {"renew", "survey", "stale"},
+        text = "Draw it after the approval. A plan younger than quiesce.plan.fresh-for passes at "
+                + "once. For an older one the pre-flight checks run again. If the result needs a new "
+                + "approval, the step updates planView and raises StepFailed: lead that error back to "
+                + "Approve plan.")
 @Component
 final class RenewOldPlan implements Step {
 

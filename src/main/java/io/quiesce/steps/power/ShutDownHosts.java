@@ -22,10 +22,12 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Shut down hosts",
-        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that it is the "
-                + "machine of the approved plan. A node of Open vStorage or VxVM goes off only when nothing of it is "
-                + "at stake any more.",
+        name = "Shut down hosts without waiting",
+        keywords = {"power off"},
+        internal = true,
+        text = "The step tells each of the chosen nodes to shut down. Each has to prove first that "
+                + "it is the host of the approved plan. A node of Open vStorage or VxVM goes off only "
+                + "when nothing of it is at stake any more.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,

@@ -18,10 +18,12 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Switch on hosts",
-        text = "The step switches on those of the chosen nodes that have no power. It asks their power controls to"
-                + " do so, and leaves alone a node that is on. If no power control can do it, the run asks a person "
-                + "to press the button.",
+        name = "Switch on hosts without waiting",
+        keywords = {"power on", "BMC"},
+        internal = true,
+        text = "The step switches on those of the chosen nodes that have no power. It asks their "
+                + "BMCs to do so, and leaves alone a node that is on. If no BMC can do it, the run asks"
+                + " a person to press the button.",
         parts = ChosenNodes.class,
         destructive = true,
         plan = true,

@@ -19,14 +19,14 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Wait until hosts answer",
-        text = "The step waits until each of the chosen nodes runs commands again. It says nothing of their services.",
+        keywords = {"boot", "ssh"},
+        text = "Waits until each chosen node runs commands again. It does not check their services.",
         parts = ChosenNodes.class,
         inputs =
                 @Described.Input(
                         name = "within",
-                        label = "Within",
-                        text = "How long that may take, as an ISO-8601 duration. The self-test of a big server "
-                                + "alone takes minutes.",
+                        label = "Timeout",
+                        text = "How long the boot may take. The self-test alone can take minutes.",
                         kind = InputKind.DURATION,
                         defaultValue = "PT15M"),
         sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))

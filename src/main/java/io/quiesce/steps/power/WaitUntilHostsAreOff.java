@@ -14,8 +14,9 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Wait until hosts are off",
-        text = "The step waits until none of the chosen nodes answers any more. If the power control of a node can"
-                + " be read, its power must be off too. The step waits as long as the setting "
+        internal = true,
+        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
+                + " can be read, its power must be off too. The step waits as long as the setting "
                 + "quiesce.drain.down-within says.",
         parts = ChosenNodes.class,
         needs = "shutDownHosts",

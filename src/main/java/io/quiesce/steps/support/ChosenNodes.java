@@ -4,6 +4,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.inventory.Inventory;
@@ -22,9 +23,7 @@ import org.springframework.stereotype.Component;
                         name = "nodes",
                         label = "Nodes",
                         group = "Where",
-                        text = "Which nodes are meant. all: every node of the cluster. node: the one that a person"
-                                + " chose at the start. You can also write roles of the inventory and names, "
-                                + "separated by commas. Empty: the nodes that the call of this phase names.",
+                        text = InputHelp.NODES + " Empty: the nodes that the call of this phase names.",
                         kind = InputKind.NODES,
                         ofCall = true))
 @Component

@@ -22,10 +22,6 @@ public final class CommandInputs implements InputCheck {
     public static final String ONE_LINE = "must be one line of 3900 characters at the most, without ${ or #{"
             + " (write $NAME for a variable of the shell, and '$''{Version}' to pass these characters to a program)";
     public static final String EXIT_CODES = "[0-9]{1,3}( *, *[0-9]{1,3})*";
-    public static final String PLACEHOLDERS =
-            "{{name}} stands for a value: a field of the start form, a fact of the inventory,"
-                    + " or an answer that an earlier step has kept.";
-    public static final String VALUES = PLACEHOLDERS + " Only a fact may be run as code, as by sh -c, ssh or eval.";
 
     /** The values that never come from the inventory. */
     private static final Set<String> OF_PEOPLE = Set.of("reason", "person");

@@ -19,11 +19,11 @@ import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Survey hosts",
-        text = "The step looks at every node of the cluster and changes nothing. It finds out whether each node "
-                + "answers, is the machine that is meant, has the right time, and has the programs that the commands of "
-                + "the diagram need. Before a shutdown it also looks at the power controls. It makes the plan from the "
-                + "diagram: each command that changes something, with its nodes and with what leads to it.",
+        name = "Run pre-flight checks",
+        keywords = {"survey", "plan"},
+        text = "Checks that each node answers, is the one that the inventory means, has the right "
+                + "time, and has the programs that the diagram's commands need. Before a shutdown it "
+                + "also checks the BMCs. Then it makes the plan from the diagram. It changes nothing.",
         inputs =
                 @Described.Input(
                         name = "off",

@@ -114,7 +114,7 @@ class DrawnActTest {
         assertThat(acts("ceph-shutdown", Shipped.runbook("ceph-shutdown")))
                 .filteredOn(act -> act.bean().equals("actByCommand"))
                 .extracting(DrawnAct::name)
-                .containsExactly("Take file systems offline", "Keep data in place");
+                .containsExactly("Take CephFS down", "Set noout");
     }
 
     @Test

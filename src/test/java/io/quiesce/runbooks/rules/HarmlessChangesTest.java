@@ -55,7 +55,7 @@ class HarmlessChangesTest {
         return new Change(does, it -> redrawn(it, DIAGRAM, change));
     }
 
-    /** Draws a task onto the flow that leaves <i>Take lease</i>. */
+    /** Draws a task onto the flow that leaves <i>Lock cluster</i>. */
     private static UserTask afterLease(BpmnModelInstance diagram, String id) {
         FlowNode lease = diagram.getModelElementById("Task_TakeLease");
         SequenceFlow flow = lease.getOutgoing().iterator().next();

@@ -38,8 +38,8 @@ class CephAbortIT extends CephScenarioIT {
                 .contains(
                         "ce-1 is up",
                         "ce-4 is up",
-                        "Nothing takes back what these steps have done: Halt applications, Take file systems offline,"
-                                + " Keep data in place, Stop OSDs, Stop managers, Stop monitors");
+                        "Nothing takes back what these steps have done: Halt applications, Take CephFS down,"
+                                + " Set noout, Stop OSDs, Stop managers, Stop monitors");
 
         hosts.fault("ce-4", "osd-stays-down", Map.of());
         Run restart = approved("ceph-restart", WHOLE);

@@ -24,7 +24,7 @@ class CommandPhasesIT extends DrawnScenarioIT {
         List<List<String>> fields = List.of(
                 List.of("Call_Backup", "Nodes", "all"),
                 List.of("Call_Backup", "Command", BACKUP),
-                List.of("Call_Backup", "Within", "PT2S"),
+                List.of("Call_Backup", "Timeout", "PT2S"),
                 List.of("Call_Stop", "Nodes", "primary"),
                 List.of("Call_Stop", "Command", "exit 3"));
         Map<String, String> copy = Map.of("ID", "hosts-backup", "Name", "Back up");

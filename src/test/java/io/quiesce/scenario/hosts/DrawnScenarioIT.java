@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.ChosenTemplate;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.ScenarioIT;
-import java.io.File;
+import io.quiesce.steps.templates.ChosenTemplate;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -77,7 +74,7 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
             flow.setTarget(call);
             call.getIncoming().add(flow);
             connect(call, next);
-            ChosenTemplate.choose(file(step.get(2)), call, fieldsOf(step.get(0), fields));
+            ChosenTemplate.choose(step.get(2), call, fieldsOf(step.get(0), fields));
             before = call;
         }
         return diagram;
@@ -97,20 +94,6 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
         flow.setTarget(to);
         from.getOutgoing().add(flow);
         to.getIncoming().add(flow);
-    }
-
-    /** The file of the template that the Modeler lists under this name. */
-    private static String file(String template) {
-        for (File file : Objects.requireNonNull(new File(".camunda/element-templates").listFiles())) {
-            try {
-                if (JSON.readTree(file).path("name").asText().equals(template)) {
-                    return file.getName().replace(".json", "");
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        throw new AssertionError("no template is called " + template);
     }
 
     /** Deploys the files that the watched folder would, and returns the engine's response. */

@@ -64,7 +64,7 @@ class EditedRunsIT extends ScenarioIT {
         String approval = question(run);
 
         assertThat(run.shown(approval, "planView").asText())
-                .contains(": sync (after: Renew old plan; in parallel: branch 2 of 2 from 'Fork_")
+                .contains(": sync (after: Recheck plan if old; in parallel: branch 2 of 2 from 'Fork_")
                 .contains("This vPool is left out", "This node is left out");
         assertThat(run.answer("operator", approval, Map.of("decision", "approve"))
                         .body()

@@ -16,7 +16,7 @@ class ActsThatStayTest {
 
     private static final List<DrawnRow> PLAN = List.of(
             row("ceph-stop-services/Task_StopOsds", "Stop OSDs", "systemctl stop, if 'it-may' exits 0"),
-            row("run-command/Task_ActByCommand", "Keep data in place", "ceph osd set noout"),
+            row("run-command/Task_ActByCommand", "Set noout", "ceph osd set noout"),
             row("run-command/Task_ActByCommand", "Tell the rack", "tell ‹rack, from 'Look'›"));
 
     @Test
@@ -27,7 +27,7 @@ class ActsThatStayTest {
                                 new ActLine("Task_ActByCommand", "ceph osd set noout"),
                                 new ActLine("Task_StopOsds", "systemctl stop"),
                                 new ActLine("Task_OfAStack", "x"))))
-                .contains("Nothing takes back what these steps have done: Stop OSDs, Keep data in place");
+                .contains("Nothing takes back what these steps have done: Stop OSDs, Set noout");
     }
 
     @Test

@@ -107,11 +107,40 @@ class ShippedDifferencesTest {
     @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
     void aShippedRunbookHasNoMarksHoweverItIsLaidOutOrLabelled(String runbook) {
         Compared plan = edited(runbook, runbook + ".bpmn", text -> text.replace(" x=\"", " x=\"1")
-                .replace("name=\"Take lease\"", "name=\"Lock the cluster\""));
+                .replace("name=\"Lock cluster\"", "name=\"Take lease\""));
 
         assertThat(plan.rows()).extracting(DrawnRow::kind).contains(StepKind.change);
         assertThat(plan.marked()).isEmpty();
         assertThat(plan.findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
+    void aCopyWithOtherLabelsAndWithoutTemplatesIsNoChange(String runbook) {
+        Map<String, FileText> released = new TreeMap<>();
+        SHIPPED.keySet().forEach(file -> released.put(file, FileText.of(asReleased(DrawnRuns.shipped(file)))));
+
+        Compared plan = compare(runbook, released, SHIPPED);
+
+        assertThat(plan.marked()).isEmpty();
+        assertThat(plan.findings()).isEmpty();
+    }
+
+    private static String asReleased(String diagram) {
+        return diagram.replaceAll(" camunda:modelerTemplate(Version)?=\"[^\"]*\"", "")
+                .replaceAll("<camunda:property name=\"(questionType|closedBy)\"[^>]*>", "")
+                .replaceAll("(id=\"[A-Z]\\w+\" name=\")(?!Abort\")", "$1Old ")
+                .replace("sourceExpression=\"${drainLimit}\"", "source=\"drainLimit\"");
+    }
+
+    @Test
+    void aDeclaredQuestionThatNoLongerClosesByItselfIsAChange() {
+        Compared plan = edited(
+                "ceph-shutdown",
+                "wait-until.bpmn",
+                text -> text.replaceAll("<camunda:property name=\"closedBy\"[^>]*>", ""));
+
+        assertThat(plan.findings()).extracting(Finding::subject).containsExactly("wait-until");
     }
 
     @Test
@@ -137,7 +166,7 @@ class ShippedDifferencesTest {
                 edited("ceph-stop-host", RELEASE_HOST, text -> text.replaceAll("(name=\"before\">)[^<]+", "$1"));
 
         assertThat(plan.marked()).singleElement().satisfies(row -> {
-            assertThat(row.description(false)).startsWith("[removed, does not run] Stop services: check before");
+            assertThat(row.description(false)).startsWith("[removed, does not run] Stop Ceph daemons: check before");
             assertThat(row.what()).contains("ok-to-stop");
             assertThat(row.covers(row)).isFalse();
         });

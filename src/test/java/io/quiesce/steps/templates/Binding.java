@@ -12,6 +12,8 @@ enum Binding {
     EXTENSION("camunda:property", "name"),
     /** An input of a call, keyed by the variable of the called process. */
     HANDED_OVER("camunda:in", "target"),
+    /** An input of a call whose value names a variable of the caller. */
+    COPIED_IN("camunda:in", "target"),
     /** An output of a call, keyed by the variable of the called process. */
     TAKEN_BACK("camunda:out", "source"),
     BUSINESS_KEY("camunda:in:businessKey", "");

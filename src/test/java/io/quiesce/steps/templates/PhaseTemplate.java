@@ -1,11 +1,10 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,29 +23,35 @@ import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperty;
  * @param texts help texts by input name, which replace texts that only fit the step's own task
  * @param more further inputs, which the forms of the phase show
  */
-record PhaseTemplate(String process, int version, String outcome, Map<String, String> texts, List<StepInput> more) {
+record PhaseTemplate(
+        String process,
+        int version,
+        String outcome,
+        List<String> keywords,
+        Map<String, String> texts,
+        List<StepInput> more)
+        implements Template {
 
+    static final String PREFIX = "io.quiesce.phases.";
+    static final String OUTCOME = "outcome";
     static final String NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
     static final String NO_NAME = "is not a name of letters, digits and '_' that begins with a letter";
 
     private static final String WAITING = "Waiting";
     private static final String LIMIT = "drainLimit";
 
-    private static final Map<String, String> HOSTS = Map.of(
-            "nodes",
-            "Which hosts are meant. all: every node of the cluster. node: the one that a person chose at the start. You can "
-                    + "also write roles of the inventory and names, separated by commas.");
-
     static final List<PhaseTemplate> ALL = List.of(
-            new PhaseTemplate("run-command", 2, "commandOutcome", Map.of(), List.of()),
-            new PhaseTemplate("shut-down-hosts", 1, "hostsOutcome", HOSTS, List.of()),
-            new PhaseTemplate("switch-on-hosts", 1, "hostsOutcome", HOSTS, List.of()),
-            new PhaseTemplate("stop-applications", 1, "applicationsOutcome", HOSTS, List.of()),
-            new PhaseTemplate("start-applications", 1, "applicationsOutcome", HOSTS, List.of()),
+            new PhaseTemplate(
+                    "run-command", 2, "commandOutcome", List.of("ssh", "shell", "retry"), Map.of(), List.of()),
+            onHosts("shut-down-hosts", 1, "hostsOutcome", "shutdown", "power off"),
+            onHosts("switch-on-hosts", 1, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
+            onHosts("stop-applications", 1, "applicationsOutcome", "halt", "service"),
+            onHosts("start-applications", 1, "applicationsOutcome", "service"),
             new PhaseTemplate(
                     "wait-until",
                     2,
                     "waitOutcome",
+                    List.of("poll", "drain", "timeout"),
                     Map.of(),
                     List.of(new StepInput(
                             "cost",
@@ -62,48 +67,73 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
                             List.of(),
                             false))));
 
-    ObjectNode tree(StepCatalogue catalogue) {
-        BpmnModelInstance diagram =
-                Bpmn.readModelFromFile(Path.of("processes", process + ".bpmn").toFile());
-        Process phase = diagram.getModelElementById(process);
-        TemplateDraft draft = new TemplateDraft(
-                        "io.quiesce.phases." + process,
-                        version,
-                        phase.getName(),
-                        "%s Outcomes: %s. More in processes/README.md."
-                                .formatted(
-                                        phase.getDocumentations()
-                                                .iterator()
-                                                .next()
-                                                .getTextContent(),
-                                        String.join(", ", outcomes(diagram))),
-                        "bpmn:CallActivity")
+    private static PhaseTemplate onHosts(String process, int version, String outcome, String... keywords) {
+        return new PhaseTemplate(
+                process, version, outcome, List.of(keywords), Map.of("nodes", InputHelp.NODES), List.of());
+    }
+
+    static StepInput outcomeField(String variable, String text) {
+        return new StepInput(
+                OUTCOME,
+                "Keep the outcome as",
+                text,
+                InputKind.TEXT,
+                "Outcome",
+                true,
+                false,
+                NAME,
+                NO_NAME,
+                variable,
+                List.of(),
+                false);
+    }
+
+    @Override
+    public String id() {
+        return PREFIX + process;
+    }
+
+    @Override
+    public String name() {
+        return phase().getName();
+    }
+
+    @Override
+    public Category category() {
+        return Category.SHARED;
+    }
+
+    String text() {
+        return ShippedDiagrams.documentation(phase());
+    }
+
+    private Process phase() {
+        return diagram().getModelElementById(process);
+    }
+
+    private BpmnModelInstance diagram() {
+        return ShippedDiagrams.of(process);
+    }
+
+    @Override
+    public ObjectNode tree() {
+        String description = "%s Outcomes: %s.".formatted(text(), String.join(", ", outcomes()));
+        TemplateDraft draft = new TemplateDraft(this, version, description, "bpmn:CallActivity")
+                .keywords(keywords)
                 .fixed(Binding.ATTRIBUTE, "calledElement", process)
                 .fixed(Binding.ATTRIBUTE, "camunda:calledElementBinding", "deployment")
                 .fixed(Binding.ATTRIBUTE, "camunda:asyncBefore", "true")
                 .fixed(Binding.BUSINESS_KEY, "", "#{execution.processBusinessKey}")
                 .field(
                         Binding.TAKEN_BACK,
-                        "outcome",
-                        new StepInput(
-                                "outcome",
-                                "Keep the outcome as",
-                                "A gateway can read it, such as ${%s == 'done'}.".formatted(outcome),
-                                InputKind.TEXT,
-                                "Outcome",
-                                true,
-                                false,
-                                NAME,
-                                NO_NAME,
-                                outcome,
-                                List.of(),
-                                false));
-        handedOver(diagram, catalogue).values().forEach(input -> draft.field(Binding.HANDED_OVER, input.name(), input));
+                        OUTCOME,
+                        outcomeField(outcome, "A gateway can read it, such as ${%s == 'done'}.".formatted(outcome)));
+        inputs().forEach(input -> draft.field(Binding.HANDED_OVER, input.name(), input));
         return draft.tree();
     }
 
-    private static List<String> outcomes(BpmnModelInstance diagram) {
-        return diagram.getModelElementsByType(CamundaProperty.class).stream()
+    List<String> outcomes() {
+        return diagram().getModelElementsByType(CamundaProperty.class).stream()
                 .map(CamundaProperty::getCamundaValue)
                 .filter(value -> value.startsWith("outcome="))
                 .map(value -> value.substring("outcome=".length()))
@@ -112,32 +142,31 @@ record PhaseTemplate(String process, int version, String outcome, Map<String, St
     }
 
     /** The engine refuses a call with an empty input mapping, so each value is required. */
-    private Map<String, StepInput> handedOver(BpmnModelInstance diagram, StepCatalogue catalogue) {
+    List<StepInput> inputs() {
         Map<String, StepInput> inputs = new LinkedHashMap<>();
-        diagram.getModelElementsByType(ServiceTask.class).stream()
+        diagram().getModelElementsByType(ServiceTask.class).stream()
                 .map(task -> task.getCamundaDelegateExpression().replaceAll("[${}]", ""))
-                .flatMap(bean -> catalogue.find(bean).stream())
+                .flatMap(bean -> Templates.STEPS.find(bean).stream())
                 .map(StepDescription::inputs)
                 .flatMap(List::stream)
                 .filter(StepInput::ofCall)
                 .forEach(input -> inputs.putIfAbsent(input.name(), required(input)));
         more.forEach(input -> inputs.put(input.name(), input));
-        if (Bpmn.convertToString(diagram).contains("${" + LIMIT + "}")) {
-            inputs.put(
-                    LIMIT,
-                    limit(catalogue
-                            .find("takeLease")
-                            .flatMap(step -> step.input(LIMIT))
-                            .orElseThrow()));
+        if (Bpmn.convertToString(diagram()).contains("${" + LIMIT + "}")) {
+            inputs.put(LIMIT, limit());
         }
-        return inputs;
+        return List.copyOf(inputs.values());
     }
 
-    private static StepInput limit(StepInput ofStart) {
+    private static StepInput limit() {
+        StepInput ofStart = Templates.STEPS
+                .find("takeLease")
+                .flatMap(step -> step.input(LIMIT))
+                .orElseThrow();
         return new StepInput(
                 LIMIT,
                 ofStart.label(),
-                "After this time the run asks a person, such as PT2H. ${drainLimit} is the limit that the run was started with.",
+                "After this time the run asks a person. ${drainLimit} is the limit that the run was started with.",
                 ofStart.kind(),
                 WAITING,
                 true,

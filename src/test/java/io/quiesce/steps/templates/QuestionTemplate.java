@@ -1,215 +1,113 @@
 package io.quiesce.steps.templates;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.transcript.decisions.Question;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The element template of a question to people. Only its form defines the possible answers.
+ * The element template of a question to people.
  *
- * @param file the file name without its extension
+ * @param key the last part of its id
  * @param text describes the person's task and the elements that the editor must draw with the question
- * @param type the question that the task declares
- * @param answer the variable that gateways read
- * @param commentFor the answers that need a comment; empty if none does
- * @param forceful the answer that another person has to confirm; empty if there is none
- * @param shown the texts that the editor writes for the person
+ * @param settings what the task holds; the groups, the answer's variable and the texts for people become fields
+ * @param supersededBy what to use instead; empty unless the template is deprecated
  */
 record QuestionTemplate(
-        String file,
+        Category category,
+        String key,
         int version,
         String name,
         String text,
-        String form,
-        Question type,
-        String answer,
-        String commentFor,
-        String forceful,
-        List<EditorText> shown) {
+        List<Setting> settings,
+        String supersededBy)
+        implements Template {
 
-    /** A text of the editor. */
-    record EditorText(Binding where, StepInput what) {}
+    static final String PREFIX = "io.quiesce.questions.";
+    static final String GROUPS = "camunda:candidateGroups";
 
-    static final List<QuestionTemplate> ALL = List.of(
-            new QuestionTemplate(
-                    "approvePlan",
-                    2,
-                    "Approve plan",
-                    "A person reads the plan and approves or rejects it. Draw a survey before it.",
-                    "approve-plan",
-                    Question.APPROVE_PLAN,
-                    "planDecision",
-                    "reject",
-                    "",
-                    List.of()),
-            new QuestionTemplate(
-                    "decideOnLongDrain",
-                    2,
-                    "Decide on long drain",
-                    "A person sees what is left to wait for, and says how to go on. Lead proceed to Confirm force.",
-                    "decide-long-wait",
-                    Question.LONG_WAIT,
-                    "waitDecision",
-                    "proceed,abandon",
-                    "proceed",
-                    List.of(
-                            new EditorText(
-                                    Binding.EXTENSION,
-                                    text(
-                                            "question",
-                                            "What is to be confirmed?",
-                                            "The second person reads this question after proceed.",
-                                            "Go on although not everything is done?")),
-                            new EditorText(
-                                    Binding.EXTENSION,
-                                    text(
-                                            "cost",
-                                            "What does it cost?",
-                                            "The second person reads what can be lost by proceed.",
-                                            "What it costs depends on what follows.")))),
-            new QuestionTemplate(
-                    "confirmForce",
-                    2,
-                    "Confirm force",
-                    "A second person confirms or refuses what the first one wants to force. Draw it behind each "
-                            + "forceful answer.",
-                    "confirm-force",
-                    Question.CONFIRM_FORCE,
-                    "forceDecision",
-                    "",
-                    "",
-                    List.of()),
-            new QuestionTemplate(
-                    "resolveFailure",
-                    2,
-                    "Resolve failure",
-                    "A person sees what failed, with the node, the command and its output, and says how to go on. Draw it "
-                            + "behind a boundary event that catches StepFailed.",
-                    "resolve-failure",
-                    Question.RESOLVE_FAILURE,
-                    "failureDecision",
-                    "skip,abandon",
-                    "",
-                    List.of()),
-            new QuestionTemplate(
-                    "askPerson",
-                    2,
-                    "Ask a person",
-                    "A person answers a question of yours with yes or no.",
-                    "ask-a-person",
-                    Question.CUSTOM,
-                    "personDecision",
-                    "",
-                    "",
-                    List.of(new EditorText(
-                            Binding.INPUT,
-                            text(
-                                    "question",
-                                    "Question",
-                                    "One sentence that can be answered with yes or no. ${name} stands for a variable, such "
-                                            + "as an answer that an earlier step has kept.",
-                                    "")))));
+    private static final String GROUP_LIST = "[A-Za-z0-9][A-Za-z0-9._-]*(,[A-Za-z0-9][A-Za-z0-9._-]*)*";
 
-    private static final String GROUPS = "[A-Za-z0-9][A-Za-z0-9._-]*(,[A-Za-z0-9][A-Za-z0-9._-]*)*";
-
-    private static StepInput text(String name, String label, String text, String first) {
-        return input(name, label, text, InputKind.TEXT, "Question", "", "", first);
+    @Override
+    public String id() {
+        return PREFIX + key;
     }
 
-    private static StepInput input(
-            String name,
-            String label,
-            String text,
-            InputKind kind,
-            String group,
-            String pattern,
-            String message,
-            String first) {
-        return new StepInput(name, label, text, kind, group, true, false, pattern, message, first, List.of(), false);
+    List<String> choices() {
+        return List.of(value(Binding.EXTENSION, "choices").split(","));
     }
 
-    ObjectNode tree() {
-        TemplateDraft draft = new TemplateDraft(
-                        "io.quiesce.questions." + file,
-                        version,
-                        name,
-                        "%s Answers: %s. More in processes/README.md.".formatted(text, String.join(", ", choices())),
-                        "bpmn:UserTask")
-                .fixed(Binding.ATTRIBUTE, "camunda:formRef", form)
-                .fixed(Binding.ATTRIBUTE, "camunda:formRefBinding", "deployment");
-        if (choices().contains("confirm")) {
-            draft.fixed(Binding.ATTRIBUTE, "camunda:candidateGroups", "approver");
-        } else {
-            draft.field(
-                    Binding.ATTRIBUTE,
-                    "camunda:candidateGroups",
-                    input(
-                            "groups",
-                            "Who may answer",
-                            "Groups, separated by commas.",
-                            InputKind.TEXT,
-                            "Answer",
-                            GROUPS,
-                            "is not a list of groups such as operator,approver",
-                            "operator,approver"));
+    /** The variable that gateways read. */
+    String answer() {
+        return value(Binding.OUTPUT, "${decision}");
+    }
+
+    private String value(Binding binding, String setting) {
+        return settings.stream()
+                .filter(one -> one.binding() == binding && one.name().equals(setting))
+                .findFirst()
+                .orElseThrow()
+                .value();
+    }
+
+    @Override
+    public ObjectNode tree() {
+        String description = "%s Answers: %s.".formatted(text, String.join(", ", choices()));
+        TemplateDraft draft = new TemplateDraft(this, version, description, "bpmn:UserTask");
+        if (!supersededBy.isEmpty()) {
+            draft.deprecated(supersededBy);
         }
-        draft.fixed(Binding.INPUT, "decision", "")
-                .fixed(Binding.INPUT, "comment", "")
-                .fixed(Binding.INPUT, "cluster", "${execution.processBusinessKey}");
-        addFields(draft, Binding.INPUT);
-        draft.field(
-                        Binding.OUTPUT,
-                        "${decision}",
-                        input(
-                                "answer",
-                                "Keep the answer as",
-                                "A gateway reads it, such as ${%s == '%s'}."
-                                        .formatted(answer, choices().get(0)),
-                                InputKind.TEXT,
-                                "Answer",
-                                PhaseTemplate.NAME,
-                                PhaseTemplate.NO_NAME,
-                                answer))
-                .fixed(Binding.EXTENSION, Question.PROPERTY, type.value())
-                .fixed(Binding.EXTENSION, "choices", String.join(",", choices()));
-        if (type == Question.LONG_WAIT || type == Question.CONFIRM_FORCE) {
-            draft.fixed(Binding.EXTENSION, "closedBy", "drained");
-        }
-        if (!commentFor.isEmpty()) {
-            draft.fixed(Binding.EXTENSION, "commentFor", commentFor);
-        }
-        if (!forceful.isEmpty()) {
-            draft.fixed(Binding.EXTENSION, "forceful", forceful);
-        }
-        addFields(draft, Binding.EXTENSION);
+        settings.forEach(setting -> add(setting, draft));
         return draft.tree();
     }
 
-    private void addFields(TemplateDraft draft, Binding where) {
-        shown.stream()
-                .filter(field -> field.where() == where)
-                .forEach(field -> draft.field(where, field.what().name(), field.what()));
+    private void add(Setting setting, TemplateDraft draft) {
+        Binding binding = setting.binding();
+        String name = setting.name();
+        if (name.equals(GROUPS) && !choices().contains("confirm")) {
+            String message = "is not a list of groups such as operator,approver";
+            draft.field(
+                    binding,
+                    name,
+                    field(setting, "Answer", "Who may answer", "Groups, separated by commas.", GROUP_LIST, message));
+        } else if (binding == Binding.OUTPUT) {
+            String help = "A gateway reads it, such as ${%s == '%s'}."
+                    .formatted(answer(), choices().get(0));
+            draft.field(
+                    binding,
+                    name,
+                    field(setting, "Answer", "Keep the answer as", help, PhaseTemplate.NAME, PhaseTemplate.NO_NAME));
+        } else if (name.equals("question") && binding == Binding.INPUT) {
+            String help = "One sentence that can be answered with yes or no. ${name} stands for a variable, such as an "
+                    + "answer that an earlier step has kept.";
+            draft.field(binding, name, text(setting, "Question", help));
+        } else if (name.equals("question")) {
+            draft.field(binding, name, text(setting, "What is to be confirmed?", "The second person reads this."));
+        } else if (name.equals("cost")) {
+            draft.field(binding, name, text(setting, "What does it cost?", "What can be lost by the forced choice."));
+        } else {
+            draft.fixed(binding, name, setting.value());
+        }
     }
 
-    private List<String> choices() {
-        try {
-            for (JsonNode field : new ObjectMapper()
-                    .readTree(Path.of("forms", form + ".form").toFile())
-                    .path("components")) {
-                if (field.path("key").asText().equals("decision")) {
-                    return field.path("values").findValuesAsText("value");
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        throw new IllegalStateException("the form %s asks for no decision".formatted(form));
+    private static StepInput text(Setting setting, String label, String help) {
+        return field(setting, "Question", label, help, "", "");
+    }
+
+    private static StepInput field(
+            Setting setting, String group, String label, String help, String pattern, String message) {
+        return new StepInput(
+                setting.name(),
+                label,
+                help,
+                InputKind.TEXT,
+                group,
+                true,
+                false,
+                pattern,
+                message,
+                setting.value(),
+                List.of(),
+                false);
     }
 }

@@ -131,7 +131,7 @@ class StepDescriptionsTest {
     void textsAreSentencesForAPerson() {
         assertThat(CATALOGUE.all()).allSatisfy(step -> {
             assertThat(step.text()).endsWith(".").hasSizeGreaterThan(30);
-            assertThat(step.name()).matches("[A-Z][A-Za-z ]+");
+            assertThat(step.name()).matches("[A-Z][A-Za-z -]+");
             assertThat(step.inputs()).allSatisfy(input -> {
                 assertThat(input.text()).as(input.name()).endsWith(".");
                 assertThat(input.label()).as(input.name()).isNotBlank();

@@ -4,216 +4,112 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.execution.api.InputCheck;
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepCatalogue;
-import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.execution.catalogue.StepOrder;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generates the files for editors, and fails if the committed files differ. */
 class StepFilesTest {
 
-    private static final StepCatalogue CATALOGUE = StepCatalogue.in("io.quiesce.**.steps");
+    private static final String ID = "io.quiesce.steps.countSheep";
 
     @TempDir
     Path folder;
 
     @Test
-    void theFilesInTheRepositoryAreThoseThatTheStepsDescribe() {
-        StepFiles files = new StepFiles(Path.of(""), CATALOGUE);
+    void theFilesInTheRepositoryAreThoseThatTheStepsDescribe() throws IOException {
+        StepFiles files = new StepFiles(
+                Path.of(""),
+                Templates.ALL.stream().<JsonNode>map(Template::tree).toList());
         if ("write".equals(System.getProperty("step.files"))) {
             files.write();
         }
 
-        assertThat(files.generated()).hasSizeGreaterThan(50);
+        assertThat(Templates.ALL).hasSizeGreaterThan(100);
         assertThat(files.faults()).isEmpty();
     }
 
     @Test
-    void saysWhichFileIsAnotherAndHowToWriteIt() throws IOException {
-        StepFiles files = new StepFiles(folder, CATALOGUE);
-        files.write();
-        Path page = folder.resolve("docs/steps.md");
-        Files.writeString(page, Files.readString(page) + "by hand");
+    void saysWhichFileIsOutOfDateAndWhichIsOneTooMany() throws IOException {
+        StepFiles files = publish(template(1, "${count}"));
+        Files.writeString(folder.resolve(StepsPage.FILE), "by hand");
+        Files.writeString(folder.resolve(".camunda/element-templates/mine.json"), "{}");
 
         assertThat(files.faults())
                 .containsExactly(
-                        "docs/steps.md is not what the descriptions of the steps say; run " + StepFiles.COMMAND);
-        files.write();
-        assertThat(files.faults()).isEmpty();
-    }
-
-    @Test
-    void missesAFileThatIsNotThereAndFindsOneTooMany() throws IOException {
-        StepFiles files = new StepFiles(folder, CATALOGUE);
-        files.write();
-        Path templates = folder.resolve(".camunda/element-templates");
-        Files.move(templates.resolve("takeLease.json"), templates.resolve("takeNothing.json"));
-
-        assertThat(files.faults())
-                .containsExactly(
-                        ".camunda/element-templates/takeLease.json is not what the descriptions of the steps say; run "
-                                + StepFiles.COMMAND,
-                        ".camunda/element-templates/takeNothing.json is the template of no step; delete it");
+                        "docs/reference/steps.md is out of date; run " + StepFiles.COMMAND,
+                        ".camunda/element-templates/mine.json is not generated; delete it");
     }
 
     @Test
     void refusesToWriteATemplateThatChangedUnderItsOldNumber() throws IOException {
-        StepFiles files = new StepFiles(folder, CATALOGUE);
+        publish(template(1, "${count}"));
+
+        assertThatThrownBy(() -> publish(template(1, "${guess}")))
+                .hasMessage(ID + " has changed since version 1, so its version must be 2, not 1");
+        assertThat(new PublishedTemplates(folder).newest()).containsExactly(template(1, "${count}"));
+    }
+
+    @Test
+    void refusesANewNumberForTheSameTemplate() throws IOException {
+        publish(template(1, "${count}"));
+
+        assertThatThrownBy(() -> publish(template(2, "${count}"))).hasMessageContaining("has not changed");
+    }
+
+    @Test
+    void newWordsNeedNoNewVersion() throws IOException {
+        publish(template(1, "${count}"));
+        ObjectNode renamed = template(1, "${count}").put("name", "Count lambs").put("description", "Counts lambs.");
+
+        assertThat(publish(renamed).faults()).isEmpty();
+        assertThat(new PublishedTemplates(folder).earlier()).isEmpty();
+    }
+
+    @Test
+    void keepsEachOutgoingVersion() throws IOException {
+        publish(template(1, "${count}"));
+        publish(template(2, "${guess}"));
+
+        assertThat(publish(template(3, "${weigh}")).faults()).isEmpty();
+        assertThat(new PublishedTemplates(folder).earlier())
+                .containsExactly(template(1, "${count}"), template(2, "${guess}"));
+    }
+
+    @Test
+    void refusesToRemoveAPublishedTemplate() throws IOException {
+        publish(template(1, "${count}"));
+
+        assertThatThrownBy(this::publish).hasMessage(ID + " is published; deprecate it instead of removing it");
+    }
+
+    @Test
+    void theReferenceIsShortAndNamesTypesInWords() {
+        assertThat(Stream.of(StepsPage.text().split("\\s+")).count()).isBetween(1000L, 2500L);
+        assertThat(StepsPage.text() + StackStepsPage.text()).doesNotContain("[A-Z", "[0-9", "(?");
+    }
+
+    @Test
+    void eachStepIsOnExactlyOnePage() {
+        assertThat(Templates.STEPS.names()).isNotEmpty().allSatisfy(bean -> assertThat(
+                        StepsPage.text() + StackStepsPage.text())
+                .containsOnlyOnce("| `" + bean + "` |"));
+    }
+
+    private StepFiles publish(JsonNode... templates) throws IOException {
+        StepFiles files = new StepFiles(folder, List.of(templates));
         files.write();
-        Path template = folder.resolve(".camunda/element-templates/takeLease.json");
-        String published = Files.readString(template).replace("\"Take lease\"", "\"Take cluster\"");
-        Files.writeString(template, published);
-        String expected = "the template of takeLease is published as version %d and has changed: its description says"
-                .formatted(version("takeLease"));
-
-        assertThat(files.faults()).first().asString().startsWith(expected);
-        assertThatThrownBy(files::write).hasMessageStartingWith(expected);
-        assertThat(template).hasContent(published);
+        return files;
     }
 
-    @Test
-    void refusesANumberThatIsNotTheNext() throws IOException {
-        StepFiles files = new StepFiles(folder, CATALOGUE);
-        files.write();
-        Path template = folder.resolve(".camunda/element-templates/takeLease.json");
-        Files.writeString(
-                template,
-                Files.readString(template)
-                        .replace("\"version\": " + version("takeLease"), "\"version\": " + (version("takeLease") + 1)));
-
-        assertThat(files.misnumbered()).singleElement().asString().contains("and has not changed");
-    }
-
-    private static int version(String bean) {
-        return CATALOGUE.find(bean).orElseThrow().version();
-    }
-
-    // ---- templates
-
-    @Test
-    void aTemplateFixesTheBeanAndItsTransaction() {
-        JsonNode template = new ElementTemplate(step()).tree();
-
-        assertThat(template.path("id").asText()).isEqualTo("io.quiesce.steps.countSheep");
-        assertThat(template.at("/elementType/value").asText()).isEqualTo("bpmn:ServiceTask");
-        assertThat(template.at("/properties/0/type").asText()).isEqualTo("Hidden");
-        assertThat(template.at("/properties/0/value").asText()).isEqualTo("${countSheep}");
-        assertThat(template.at("/properties/0/binding/name").asText()).isEqualTo("camunda:delegateExpression");
-        assertThat(template.at("/properties/1/type").asText()).isEqualTo("Hidden");
-        assertThat(template.at("/properties/1/value").asText()).isEqualTo("true");
-        assertThat(template.at("/properties/1/binding/name").asText()).isEqualTo("camunda:asyncBefore");
-    }
-
-    @Test
-    void onlyTakingTheLeaseIsNotAsynchronous() {
-        assertThat(CATALOGUE.all())
-                .filteredOn(step -> !new ElementTemplate(step).tree().toString().contains("camunda:asyncBefore"))
-                .extracting(StepDescription::bean)
-                .containsExactly("takeLease");
-    }
-
-    @Test
-    void aVariableIsNoField() {
-        assertThat(new ElementTemplate(step()).tree().findValuesAsText("label"))
-                .containsExactly("Sheep", "How many", "Which", "Within");
-    }
-
-    @Test
-    void fieldsAreOfTheKindsThatCamunda7Has() {
-        assertThat(CATALOGUE.all())
-                .allSatisfy(step -> assertThat(new ElementTemplate(step).tree().findValuesAsText("type"))
-                        .isSubsetOf("Hidden", "property", "String", "Text", "Dropdown", "camunda:inputParameter"));
-    }
-
-    @Test
-    void aFieldRefusesWhatTheCheckRefuses() {
-        JsonNode within = field("within");
-        Pattern pattern =
-                Pattern.compile(within.at("/constraints/pattern/value").asText());
-
-        assertThat(pattern.matcher("PT5M").find()).isTrue();
-        assertThat(pattern.matcher("${limit}").find()).isTrue();
-        assertThat(pattern.matcher("in PT5M or so").find()).isFalse();
-        assertThat(within.at("/constraints/pattern/message").asText())
-                .isEqualTo("The value is not an ISO-8601 duration such as PT30M");
-        assertThat(field("count").at("/constraints/notEmpty").asBoolean()).isTrue();
-    }
-
-    @Test
-    void aChoiceOffersTheVariableThatItIsHandedOnFrom() {
-        assertThat(field("which").path("choices").findValuesAsText("value"))
-                .containsExactly("${colour}", "black", "white");
-    }
-
-    @Test
-    void aStepThatActsSaysSo() {
-        assertThat(new ElementTemplate(step()).tree().path("description").asText())
-                .isEqualTo(
-                        "Counts. It acts on hosts: Take lease has to come before it on every path. Raises StepFailed,"
-                                + " which a boundary event has to catch. Sets sheep. More in docs/steps.md.");
-    }
-
-    private static JsonNode field(String name) {
-        for (JsonNode property : new ElementTemplate(step()).tree().path("properties")) {
-            if (property.at("/binding/name").asText().equals(name)) {
-                return property;
-            }
-        }
-        throw new AssertionError("there is no field " + name);
-    }
-
-    private static StepDescription step() {
-        return new StepDescription(
-                "countSheep",
-                1,
-                "Count sheep",
-                "Counts.",
-                List.of(
-                        input("since", InputKind.TEXT, "Since", true, "", "", List.of()),
-                        input("count", InputKind.NUMBER, "How many", false, "[0-9]+", "", List.of()),
-                        input("which", InputKind.CHOICE, "Which", false, "", "${colour}", List.of("black", "white")),
-                        input("within", InputKind.DURATION, "Within", false, "PT[0-9]+M", "PT5M", List.of())),
-                new InputCheck.Nothing(),
-                Map.of("sheep", "how many"),
-                true,
-                true,
-                false,
-                new StepOrder(
-                        false, Optional.empty(), List.of(), Set.of(), Set.of(), Optional.empty(), Optional.empty()));
-    }
-
-    private static StepInput input(
-            String name,
-            InputKind kind,
-            String label,
-            boolean variable,
-            String pattern,
-            String defaultValue,
-            List<String> choices) {
-        return new StepInput(
-                name,
-                label,
-                "",
-                kind,
-                "Sheep",
-                name.equals("count"),
-                variable,
-                pattern,
-                "is not an ISO-8601 duration such as PT30M",
-                defaultValue,
-                choices,
-                false);
+    private static ObjectNode template(int version, String bean) {
+        return new TemplateDraft(StepTemplateTest.COUNT_SHEEP, version, "Counts.", "bpmn:Task")
+                .fixed(Binding.ATTRIBUTE, "camunda:delegateExpression", bean)
+                .tree();
     }
 }

@@ -1,132 +1,155 @@
 package io.quiesce.steps.templates;
 
-import io.quiesce.execution.api.InputKind;
-import io.quiesce.execution.catalogue.StepCatalogue;
+import static io.quiesce.steps.templates.Markdown.code;
+import static io.quiesce.steps.templates.Markdown.codes;
+import static io.quiesce.steps.templates.Markdown.row;
+import static io.quiesce.steps.templates.Markdown.tableHead;
+
+import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.execution.catalogue.StepOrder;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
 
-/** Generates {@code docs/steps.md}, the reference of all steps for editors. */
-record StepsPage(StepCatalogue catalogue) {
+/** Generates the reference of the shared steps, phases and questions. */
+final class StepsPage {
 
-    private static final String HEAD =
+    static final String FILE = "docs/reference/steps.md";
+
+    private static final String INTRODUCTION =
             """
-            # Steps
+            Any runbook can use these. In Camunda Modeler, select an element and choose *Template > Select*, category *Shared*.
+            The templates are in `.camunda/element-templates`. For the other categories see [Stack and internal steps](../development/stack-steps.md).
 
-            <!-- Written by `%s`; do not edit. -->
+            | type | how to write it |
+            |---|---|
+            | nodes | %s |
+            | duration | ISO-8601, such as `PT30M`. |
+            | command | %s |
+            | result | No field: the step sets this variable. |
 
-            Every service task of a diagram is one of these steps. In Camunda Modeler draw a task and choose *Template > Select* in the
-            panel on the right. Pick the step by its name: its inputs are then the fields of the panel. The Modeler finds the templates
-            in `.camunda/element-templates`.
+            A duration or a choice may also be an expression, such as `${drainLimit}`.
 
-            * You give an *input* in the panel. Some inputs take an expression, such as `${group}`, which hands a process variable on.
-              All others take only the text in the diagram.
-            * A step reads a *variable* by its name from the process. The run or an earlier step has set it.
-            * A step that *acts on hosts* needs a lease: *Take lease* comes before it on every path. The lease says which cluster the step
-              works on.
-            * Some steps rely on others. *Before it* names what has to come before the step on every path. *After it* names what has to
-              follow before the run ends. A choice of a person, such as `destroy`, counts once a second person has confirmed it.
-            * A step raises the error `StepFailed` when it could not do its work, after its own tries. A boundary event of its phase must
-              catch the error and lead to *Resolve failure*. A step that only refuses a plan nobody approved needs no such event.
+            ## Steps
 
+            A step is a service task. One that *changes hosts* needs *Lock cluster* before it on every path. One that *can fail* raises the
+            error `StepFailed` after its own retries, and sets `failure` for the form of *Resolve failure*. Catch that error with a boundary
+            event. *Needs* names what must come before the step on every path.
+            """
+                    .formatted(InputHelp.NODES, InputHelp.COMMAND);
+
+    private static final String PHASES =
+            """
+
+            ## Phases
+
+            A phase is a call activity. It asks a person itself when it fails. No field may be empty. *Keep the outcome as* names the
+            variable that gateways read, such as `${waitOutcome == 'done'}`.
             """;
 
-    String text() {
-        StringBuilder page = new StringBuilder(HEAD.formatted(StepFiles.COMMAND));
-        page.append("| step | bean | acts on hosts | `StepFailed` |\n|---|---|---|---|\n");
-        List<StepDescription> steps = catalogue.all().stream()
-                .sorted(Comparator.comparing(StepDescription::name))
+    private static final String QUESTIONS =
+            """
+
+            ## Questions
+
+            A question is a user task. *Who may answer* lists the groups, by default `operator,approver`. *Keep the answer as* names the
+            variable that gateways read.
+            """;
+
+    private final Map<String, String> sectionByRow = new HashMap<>();
+
+    private StepsPage() {}
+
+    static String text() {
+        return new StepsPage().page();
+    }
+
+    private String page() {
+        StringBuilder page = new StringBuilder(Markdown.head("Shared steps, phases and questions"));
+        page.append(INTRODUCTION);
+        List<StepDescription> steps = Templates.of(Category.SHARED, StepTemplate.class).stream()
+                .map(StepTemplate::step)
                 .toList();
-        steps.forEach(step -> page.append("| [%s](#%s) | `%s` | %s | %s |\n"
-                .formatted(
-                        step.name(),
-                        anchor(step.name()),
-                        step.bean(),
-                        step.destructive() ? "yes" : "no",
-                        step.raisesStepFailed() ? "yes" : "no")));
+        page.append(tableHead("step", "bean", "changes hosts", "can fail", "needs"));
+        steps.forEach(step -> page.append(overview(step)));
         steps.forEach(step -> page.append(section(step)));
+        page.append(PHASES);
+        Templates.of(Category.SHARED, PhaseTemplate.class).forEach(phase -> page.append(section(phase)));
+        page.append(QUESTIONS).append(tableHead("question", "what it is for", "answers", "variable"));
+        Templates.of(Category.SHARED, QuestionTemplate.class)
+                .forEach(question -> page.append(
+                        row(question.name(), question.text(), codes(question.choices()), code(question.answer()))));
         return page.toString();
     }
 
+    private static String overview(StepDescription step) {
+        return row(
+                step.name(),
+                code(step.bean()),
+                step.destructive() ? "yes" : "",
+                step.raisesStepFailed() ? "yes" : "",
+                Markdown.needs(step.order()));
+    }
+
     private String section(StepDescription step) {
-        StringBuilder text = new StringBuilder();
-        text.append("\n## %s\n\n%s\n\n".formatted(step.name(), step.text()));
-        text.append("Bean `${%s}`, template `%s`, version %d. %s %s\n"
-                .formatted(
-                        step.bean(),
-                        step.template(),
-                        step.version(),
-                        step.destructive() ? "Acts on hosts." : "Changes nothing on hosts.",
-                        step.raisesStepFailed() ? "Raises `StepFailed`." : "Raises no error."));
-        text.append(order(step.order()));
-        if (!step.inputs().isEmpty()) {
-            text.append("\n| reads | is | kind | default | what it means |\n|---|---|---|---|---|\n");
-            step.inputs()
-                    .forEach(input -> text.append("| `%s` | %s | %s | %s | %s |\n"
-                            .formatted(
-                                    input.name(),
-                                    (input.variable() ? "variable" : "input") + (input.required() ? ", required" : ""),
-                                    kind(input),
-                                    input.defaultValue().isEmpty() ? "" : code(input.defaultValue()),
-                                    cell(input.text()))));
-        }
-        if (!step.sets().isEmpty()) {
-            text.append("\n| sets | to |\n|---|---|\n");
-            step.sets().forEach((name, what) -> text.append("| `%s` | %s |\n".formatted(name, cell(what))));
-        }
-        return text.toString();
+        Map<String, String> sets = new LinkedHashMap<>(step.sets());
+        sets.keySet()
+                .removeIf(name -> name.equals("failure") || step.input(name).isPresent());
+        return section(step.name(), step.text(), step.inputs(), sets);
     }
 
-    private String order(StepOrder order) {
-        List<String> before = new ArrayList<>();
-        if (order.plan()) {
-            before.add("an approved plan");
-        }
-        if (order.force().isPresent()) {
-            before.add(name(StepOrder.FORCE + order.force().get()));
-        }
-        order.needs().forEach(need -> before.add(names(need)));
-        return (before.isEmpty() ? "" : "\nBefore it: " + String.join("; ", before) + ".\n")
-                + (order.owes().isEmpty() ? "" : "\nAfter it: " + names(order.owes()) + ".\n");
+    private String section(PhaseTemplate phase) {
+        String text = "%s Process `%s`, outcomes %s.".formatted(phase.text(), phase.process(), codes(phase.outcomes()));
+        return section(phase.name(), text, phase.inputs(), Map.of());
     }
 
-    private String names(Set<String> beans) {
-        return beans.stream().map(this::name).sorted().collect(Collectors.joining(" or "));
+    /** A row that an earlier section has already is replaced by the name of that section. */
+    private String section(String name, String text, List<StepInput> inputs, Map<String, String> sets) {
+        Map<String, String> rows = new LinkedHashMap<>();
+        inputs.forEach(input -> rows.put(input.name(), line(input)));
+        sets.forEach((variable, meaning) -> rows.put(variable, row(code(variable), "result", "", meaning)));
+        StringBuilder table = new StringBuilder();
+        Map<String, List<String>> repeated = new LinkedHashMap<>();
+        rows.forEach((variable, row) -> {
+            String first = sectionByRow.putIfAbsent(row, name);
+            if (first == null) {
+                table.append(row);
+            } else {
+                repeated.computeIfAbsent(first, any -> new ArrayList<>()).add(variable);
+            }
+        });
+        StringBuilder section = new StringBuilder("\n### %s\n\n%s".formatted(name, text));
+        repeated.forEach((first, variables) -> section.append(" For %s see *%s*.".formatted(codes(variables), first)));
+        return section + "\n" + (table.isEmpty() ? "" : tableHead("field", "type", "default", "meaning") + table);
     }
 
-    private String name(String bean) {
-        return catalogue
-                .find(bean)
-                .map(step -> "[%s](#%s)".formatted(step.name(), anchor(step.name())))
-                .orElseGet(() -> "the choice `%s`".formatted(bean.replace(StepOrder.FORCE, "")));
+    /** Leaves out what the introduction says about the input's type. */
+    private static String line(StepInput input) {
+        String field = input.variable() ? code(input.name()) : "%s (`%s`)".formatted(input.label(), input.name());
+        String initial = input.defaultValue().isEmpty() && input.required() ? "required" : code(input.defaultValue());
+        String meaning = input.text()
+                .replace(InputHelp.NODES, "")
+                .replace(InputHelp.COMMAND, "")
+                .replace(InputHelp.PLACEHOLDERS, "{{name}} works as in a command.");
+        return row(field, type(input), initial, meaning.replaceAll(" +", " ").strip());
     }
 
-    private static String kind(StepInput input) {
-        String kind = input.kind() == InputKind.CHOICE
-                ? input.choices().stream().map(choice -> "`" + choice + "`").collect(Collectors.joining(", "))
-                : input.kind().name().toLowerCase(Locale.ROOT);
-        return input.kind() == InputKind.TEXT && !input.pattern().isEmpty()
-                ? kind + " that matches " + code(input.pattern())
-                : kind;
-    }
-
-    private static String code(String text) {
-        return "`" + cell(text) + "`";
-    }
-
-    /** A bar would end the cell. */
-    private static String cell(String text) {
-        return text.replace("|", "\\|");
-    }
-
-    /** Returns the anchor that GitHub and GitLab give a heading. */
-    static String anchor(String heading) {
-        return heading.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
+    private static String type(StepInput input) {
+        return switch (input.kind()) {
+            case CHOICE -> codes(input.choices());
+            case DURATION -> "duration";
+            case NAME -> "name";
+            case NUMBER -> "number";
+            case NODES -> "nodes";
+            case TEXT ->
+                switch (input.name()) {
+                    case "command", "before", "after" -> "command";
+                    case "nodes" -> "nodes";
+                    default -> "text";
+                };
+        };
     }
 }

@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.catalogue.StepInput;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -32,13 +34,28 @@ final class TemplateDraft {
     private final ArrayNode properties = JSON.createArrayNode();
 
     /** @param appliesTo the kind of element that it can be chosen for, such as {@code bpmn:Task} */
-    TemplateDraft(String id, int version, String name, String text, String appliesTo) {
+    TemplateDraft(Template template, int version, String text, String appliesTo) {
         head.put("$schema", SCHEMA);
-        head.put("name", name);
-        head.put("id", id);
+        head.put("name", template.name());
+        head.put("id", template.id());
         head.put("version", version);
         head.put("description", text);
+        Category category = template.category();
+        head.putObject("category").put("id", category.id()).put("name", category.label());
+        // older Modelers show no categories, but filter by the first tag
+        head.putObject("metadata").putArray("tags").add(category.label());
         head.putArray("appliesTo").add(appliesTo);
+    }
+
+    TemplateDraft keywords(List<String> keywords) {
+        keywords.forEach(keyword -> head.withArrayProperty("keywords").add(keyword));
+        return this;
+    }
+
+    /** The Modeler no longer offers the template, but still shows its fields where it is applied. */
+    TemplateDraft deprecated(String advice) {
+        head.putObject("deprecated").put("message", advice);
+        return this;
     }
 
     /** The element becomes one of this kind. */
@@ -132,8 +149,8 @@ final class TemplateDraft {
         return "^(?:%s)%s$".formatted(value, mayBeEmpty ? "?" : "");
     }
 
-    /** Returns the text of the template's file. */
-    static String json(JsonNode template) {
+    /** Returns the text of a file that holds these templates. */
+    static String json(List<JsonNode> templates) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter(Separators.createDefaultInstance()
                         .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
                         .withArrayEmptySeparator("")
@@ -141,16 +158,22 @@ final class TemplateDraft {
                 .withArrayIndenter(new DefaultIndenter("  ", "\n"))
                 .withObjectIndenter(new DefaultIndenter("  ", "\n"));
         try {
-            return JSON.writer(printer).writeValueAsString(template) + "\n";
+            return JSON.writer(printer).writeValueAsString(templates) + "\n";
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Returns the template without its version. */
-    static JsonNode content(JsonNode template) {
-        ObjectNode content = template.deepCopy();
-        content.remove("version");
-        return content;
+    /** Returns what the template writes into a diagram and what its fields accept, without the words for editors. */
+    static Set<JsonNode> effect(JsonNode template) {
+        Set<JsonNode> effect = new HashSet<>(List.of(template.path("appliesTo"), template.path("elementType")));
+        for (JsonNode property : template.path("properties")) {
+            ObjectNode wordless = property.<ObjectNode>deepCopy().remove(List.of("label", "description", "group"));
+            if (wordless.at("/constraints/pattern") instanceof ObjectNode pattern) {
+                pattern.remove("message");
+            }
+            effect.add(wordless);
+        }
+        return effect;
     }
 }

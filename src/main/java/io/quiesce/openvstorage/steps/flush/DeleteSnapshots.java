@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Delete snapshots",
-        text = "Deletes every snapshot that this run made and looks whether it is gone.",
+        text = "Deletes every snapshot that this run made and checks that it is gone.",
         destructive = true,
         plan = true)
 @Component

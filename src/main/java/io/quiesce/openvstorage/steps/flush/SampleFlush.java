@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
  * <p>A silent node causes a temporary failure. The sample is still stored, because the other nodes keep flushing.
  */
 @Described(
-        name = "Sample flush",
+        name = "Count unflushed volumes",
         text = "Counts the volumes whose snapshot is not in the backend yet. A volume whose earlier "
                 + "snapshot was still on its way gets its own as soon as that one has arrived.",
         parts = Drains.class,

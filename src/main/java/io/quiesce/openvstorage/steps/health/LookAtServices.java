@@ -21,16 +21,16 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Look at services and vPools",
+        name = "Check service and vPool health",
         version = 2,
-        text = "The step looks at every node of the cluster. When the services are well, it also tries "
-                + "each vPool with a small volume. Then it judges what it saw. If a problem may pass by "
-                + "itself, the run waits, but not beyond its drain limit.",
+        text = "The step checks every node of the cluster. When the services are well, it also tries"
+                + " each vPool with a small volume. Then it judges what it saw. If a problem may pass "
+                + "by itself, the run waits, but not beyond its drain limit.",
         sets = {
             @Described.Sets(name = "healthy", text = "true if nothing is wrong"),
             @Described.Sets(name = "repairable", text = "true if something is to be started again now"),
-            @Described.Sets(name = "worthWaiting", text = "true if what is wrong may mend by itself"),
-            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(name = "worthWaiting", text = "true if what is wrong may recover by itself"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(name = "services", text = "what is wrong, for the form of Resolve services")
         },
         destructive = true,

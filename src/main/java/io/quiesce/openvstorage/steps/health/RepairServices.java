@@ -25,8 +25,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Repair services",
         version = 2,
-        text = "The step starts or restarts what the last look at services calls for. It begins with the "
-                + "lowest layer. It tries each service twice at most. The next look shows the result.",
+        text = "The step starts or restarts what the last health check calls for. It begins with the"
+                + " lowest layer. It tries each service twice at most. The next check shows the result.",
         destructive = true,
         raisesStepFailed = false)
 @Component

@@ -44,9 +44,9 @@ import org.springframework.stereotype.Component;
  */
 @Described(
         name = "Restart volumes",
-        text = "The step starts the volumes that nobody runs, such as after a volumedriver that was up before its "
-                + "backend. It uses no force, so no data is lost. It acts only if a person has just chosen it. "
-                + "The next look shows the result.",
+        text = "The step starts the volumes that nobody runs, such as after a volumedriver that was "
+                + "up before its backend. It uses no force, so no data is lost. It acts only if a "
+                + "person has just chosen it. The next check shows the result.",
         destructive = true,
         refusesOnly = true)
 @Component

@@ -32,9 +32,9 @@ import org.springframework.stereotype.Component;
 /** Also probes the nodes that are in the shutdown record but not in the plan. */
 @Described(
         name = "Compare with before",
-        text = "Looks at every node of the approved plan once more and compares what runs with what ran "
-                + "before the shutdown. Without a record of the shutdown nothing differs, and the sentence "
-                + "says so.",
+        text = "Checks every node of the approved plan once more and compares what runs with what "
+                + "ran before the shutdown. Without a record of the shutdown nothing differs, and the "
+                + "sentence says so.",
         sets = {
             @Described.Sets(name = "differs", text = "true if something is not as it was"),
             @Described.Sets(name = "comparison", text = "what differs, in a sentence"),

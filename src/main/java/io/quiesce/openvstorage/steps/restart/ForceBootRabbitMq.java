@@ -31,9 +31,9 @@ import org.springframework.stereotype.Component;
         name = "Force boot of RabbitMQ",
         version = 2,
         text = "The step makes one broker boot without waiting for the others. One person chose "
-                + "force_boot, and another person confirmed it. The step forces only the broker that both "
-                + "of them saw. If a broker runs by now, or another one would be forced, the step forces "
-                + "none. The other brokers follow after the next look.",
+                + "force_boot, and another person confirmed it. The step forces only the broker that "
+                + "both of them saw. If a broker runs by now, or another one would be forced, the step "
+                + "forces none. The other brokers follow after the next check.",
         destructive = true,
         plan = true,
         force = "force_boot")

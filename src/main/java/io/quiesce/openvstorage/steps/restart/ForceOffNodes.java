@@ -27,12 +27,13 @@ import org.springframework.stereotype.Component;
  * <p>The controller must be proved to be the node's own. A wrong controller would cut off a machine in service.
  */
 @Described(
-        name = "Cut off nodes",
+        name = "Force off nodes",
+        keywords = {"cut off", "BMC"},
         version = 3,
-        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless one "
-                + "person chose force-off and another confirmed it. "
-                + "A node that answers by now, or answered then, is left alone. If nothing proves that "
-                + "a controller is the node's own, a person has to cut the power by hand.",
+        text = "Takes the power from those of the chosen nodes that do not answer. Refuses unless "
+                + "one person chose force-off and another confirmed it. A node that answers by now, or "
+                + "answered then, is left alone. If nothing proves that a BMC is the node's own, a "
+                + "person has to cut the power by hand.",
         parts = RestartSelection.class,
         destructive = true,
         plan = true,

@@ -25,14 +25,14 @@ import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Look at RabbitMQ",
+        name = "Check RabbitMQ",
         text = "Asks every master of the approved plan how its broker is, and decides which to start now "
                 + "and which to wait for.",
         sets = {
             @Described.Sets(name = "rabbitRuns", text = "true if the broker of every master runs"),
             @Described.Sets(name = "rabbitStartable", text = "true if some are to be started now"),
             @Described.Sets(name = "worthWaiting", text = "true if something may come up by itself"),
-            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "rabbit",
                     text = "the brokers and what may be forced, for the form of Decide about RabbitMQ")

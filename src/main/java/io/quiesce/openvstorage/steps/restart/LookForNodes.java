@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Look for nodes",
+        name = "Check node readiness",
         version = 2,
         text = "The step checks which of the chosen nodes are ready, so that the next node may follow. "
                 + "Each node must answer. A master must also run its Arakoon process. A backend node must "
@@ -48,7 +48,7 @@ import org.springframework.stereotype.Component;
                         variable = true),
         sets = {
             @Described.Sets(name = "nodesUp", text = "true if no node is waited for any more"),
-            @Described.Sets(name = "nextLook", text = "how long to wait until the next look, as a duration"),
+            @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(name = "nodes", text = "the nodes that are waited for, for the form of Switch on by hand")
         },
         doneWhen = "nodesUp",

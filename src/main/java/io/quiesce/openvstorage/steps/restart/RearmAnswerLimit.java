@@ -9,8 +9,8 @@ import org.springframework.stereotype.Component;
 
 /** Runs after a person has switched the nodes on by hand or has chosen to wait longer. */
 @Described(
-        name = "Arm the limit for answers again",
-        text = "From now on the time that switched-on nodes may take counts afresh. It asks no node.",
+        name = "Reset boot timeout",
+        text = "Restarts the time that switched-on nodes may take to boot. It asks no node.",
         sets = {
             @Described.Sets(name = "waitingSince", text = "now"),
             @Described.Sets(

@@ -27,8 +27,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Start RabbitMQ",
         version = 2,
-        text = "The step starts the brokers that the last look calls for, all at the same time. It "
-                + "starts each broker twice at most. The next look shows the result.",
+        text = "The step starts the brokers that the last check calls for, all at the same time. It "
+                + "starts each broker twice at most. The next check shows the result.",
         destructive = true,
         plan = true)
 @Component

@@ -29,7 +29,8 @@ import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Survey before a restart",
+        name = "Run pre-flight checks for restart",
+        keywords = {"survey", "plan"},
         text = "Sees which nodes are on and off without changing anything, and makes the plan from the "
                 + "record of the last shutdown.",
         sets = {

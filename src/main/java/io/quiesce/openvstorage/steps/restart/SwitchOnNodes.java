@@ -20,10 +20,11 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Switch on nodes",
+        keywords = {"power on", "BMC"},
         version = 2,
-        text = "The step switches on those of the chosen nodes that do not answer and have no power. It "
-                + "asks their power controls to do so. It leaves alone a node that is on. If a node has no "
-                + "such control, or the control refuses, the run asks a person at once.",
+        text = "The step switches on those of the chosen nodes that do not answer and have no power."
+                + " It asks their BMCs to do so. It leaves alone a node that is on. If a node has no "
+                + "BMC, or the BMC refuses, the run asks a person at once.",
         parts = RestartSelection.class,
         sets = {
             @Described.Sets(
@@ -31,7 +32,7 @@ import org.springframework.stereotype.Component;
                     text =
                             "how long the nodes may take to answer, as a duration; none if a person has to switch one on"),
             @Described.Sets(name = "waitingSince", text = "now"),
-            @Described.Sets(name = "controlsSaid", text = "what the power controls said")
+            @Described.Sets(name = "controlsSaid", text = "what the BMCs said")
         },
         destructive = true,
         plan = true,

@@ -18,6 +18,7 @@ import org.springframework.stereotype.Component;
 /** Counts live just before the server is powered off, instead of relying on the survey. */
 @Described(
         name = "Count masters",
+        keywords = {"quorum", "Arakoon"},
         text = "Asks every Arakoon cluster which masters are healthy, and counts whether more than half "
                 + "of them stay without the server of the approved plan.",
         sets = {

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 
 /** Must run before the first node is powered off. */
 @Described(
-        name = "Keep shutdown record",
+        name = "Save shutdown record",
         text = "Writes down what ran where, from the approved plan, for the restart. It asks no node.",
         raisesStepFailed = false,
         plan = true)

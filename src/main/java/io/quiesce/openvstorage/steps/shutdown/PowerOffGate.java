@@ -66,7 +66,7 @@ public final class PowerOffGate {
             return owed(assignment, surveyed.plan(), nodes).map(Owed::failure);
         }
         String text =
-                "Nothing tells whether the volumes of these nodes are flushed. Let 'Survey environment' make the plan.";
+                "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
         return Optional.of(Failure.of("Shut down hosts", text).onNodes(nodes).skippedBy(PowerOffSentences.ALL_STAY_ON));
     }
 }

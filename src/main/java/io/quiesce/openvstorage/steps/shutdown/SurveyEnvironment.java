@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Survey environment",
-        text = "Looks at every node of the cluster without changing anything, and makes the plan for "
+        name = "Run pre-flight checks for shutdown",
+        keywords = {"survey", "plan"},
+        text = "Checks every node of the cluster without changing anything, and makes the plan for "
                 + "shutting it down.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),

@@ -26,11 +26,12 @@ import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Survey server",
+        name = "Run pre-flight checks for one server",
+        keywords = {"survey", "plan"},
         version = 2,
-        text = "The step looks at every node of the cluster without changing anything. It counts the "
-                + "masters and makes the plan for one server. If the server has to stay online, the step "
-                + "says why.",
+        text = "The step checks every node of the cluster without changing anything. It counts the "
+                + "masters and makes the plan for one server. If the server has to stay online, the "
+                + "step says why.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "mayBeStopped", text = "true if nothing keeps the server online"),

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Wait until nodes are down",
         version = 2,
-        text = "The step waits until none of the chosen nodes answers any more. If the power control of "
-                + "a node can be read, its power must be off too. The step looks less and less often. It "
+        text = "The step waits until none of the chosen nodes answers any more. If the BMC of a node"
+                + " can be read, its power must be off too. The step polls less and less often. It "
                 + "waits as long as the setting quiesce.drain.down-within says.",
         parts = PowerOffSelection.class,
         needs = "powerOffNodes")

@@ -10,7 +10,8 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Ask virtual machines to stop",
         text = "Asks each guest that runs on the nodes of the approved plan to shut down, as if its "
-                + "power button were pressed. It only asks: whether the guests listen, samples tell.",
+                + "power button were pressed. It only asks: the polling afterwards shows whether they "
+                + "do.",
         destructive = true,
         plan = true,
         needs = "recordRunningVirtualMachines",

@@ -13,9 +13,9 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Destroy virtual machines",
         version = 3,
-        text = "Cuts the power of the virtual machines that were listed when one person chose destroy and "
-                + "another confirmed it; their disks stay. Refuses without that confirmation. A machine "
-                + "that was not on the list keeps running.",
+        text = "Cuts the power of the virtual machines that were listed when one person chose "
+                + "destroy and another confirmed it; their disks stay. Refuses without that "
+                + "confirmation. A virtual machine that was not on the list keeps running.",
         destructive = true,
         plan = true,
         force = "destroy")

@@ -8,7 +8,7 @@ import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Record what runs",
+        name = "Record running virtual machines",
         version = 2,
         text = "The step writes down which virtual machines run on the nodes of the approved plan. It "
                 + "does so before the run asks the first one to stop. The restart uses this record to start "

@@ -13,7 +13,7 @@ import java.util.List;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Sample virtual machines",
+        name = "Count running virtual machines",
         text = "Counts the virtual machines that still run on the nodes of the approved plan.",
         parts = Drains.class,
         plan = true,

@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 /** A short wait is enough: a guest that cannot reach its disk, or whose process dies, fails in its first seconds. */
 @Described(
         name = "Wait for virtual machines",
-        text = "Looks some seconds later whether each virtual machine of the approved plan still runs.",
+        text = "Checks some seconds later whether each virtual machine of the approved plan still " + "runs.",
         needs = "startVirtualMachines")
 @Component
 final class WaitForVirtualMachines implements Step {

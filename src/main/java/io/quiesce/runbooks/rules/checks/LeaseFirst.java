@@ -55,14 +55,14 @@ public final class LeaseFirst {
                     Rule.LEASE_NOT_FIRST,
                     node,
                     "A run comes to it without having taken the lease of the cluster.",
-                    "Make Take lease the first task of %s, with nothing but gateways before it."
+                    "Make Lock cluster the first task of %s, with nothing but gateways before it."
                             .formatted(diagram.id())));
         }
         return node.isCamundaAsyncBefore() || node.isCamundaAsyncAfter()
                 ? Stream.of(diagram.violation(
                         Rule.LEASE_NOT_FIRST,
                         node,
-                        "It is asynchronous, so that a run has begun before Take lease can refuse it.",
+                        "It is asynchronous, so that a run has begun before Lock cluster can refuse it.",
                         "Clear 'Asynchronous before' and 'Asynchronous after'."))
                 : Stream.empty();
     }
@@ -78,6 +78,6 @@ public final class LeaseFirst {
                         Rule.LEASE_NOT_FIRST,
                         task,
                         "A run comes to it when it holds the cluster already, and is refused.",
-                        "Lead the way back to what follows Take lease."));
+                        "Lead the way back to what follows Lock cluster."));
     }
 }

@@ -28,7 +28,7 @@ public final class ProcessRules {
                         Rule.STARTABLE_PHASE,
                         diagram.process(),
                         "The process can be started by people and takes no lease.",
-                        "Make Take lease its first task, or clear 'Startable' in the Modeler's group Tasklist if it is a"
+                        "Make Lock cluster its first task, or clear 'Startable' in the Modeler's group Tasklist if it is a"
                                 + " phase that others call."));
     }
 

@@ -36,7 +36,7 @@ public final class StepRules {
                 .map(use -> use.task().isCamundaAsyncBefore()
                         ? use.violation(
                                 Rule.ASYNC_BEFORE,
-                                "Take lease is asynchronous, so that whoever starts a run is not told that it is refused.",
+                                "Lock cluster is asynchronous, so that whoever starts a run is not told that it is refused.",
                                 "Clear 'Asynchronous before'.")
                         : use.violation(
                                 Rule.ASYNC_BEFORE,

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules.drawn;
 
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
+import io.quiesce.transcript.decisions.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,12 +13,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * How a process differs from the shipped one of the same id, in what the engine does. Layout, labels and documentation
- * do not count. Each list has the names of elements.
+ * How a process differs from the shipped one of the same id, in what the engine does. Layout, labels, documentation
+ * and what applying a template adds do not count. Each list has the names of elements.
  *
  * @param process the id of the process
  * @param rerouted the elements whose outgoing flows have other targets or conditions
@@ -29,10 +32,18 @@ public record DiagramDifference(
     private static final Set<String> IGNORED_ATTRIBUTES =
             Set.of("id", "default", "modelerTemplate", "modelerTemplateVersion", "modelerTemplateIcon");
 
+    /** The diagrams of earlier releases lack these properties, and the engine infers them. */
+    private static final Set<String> DECLARATIONS = Set.of(Question.PROPERTY, "closedBy");
+
     /** Returns empty if the two do the same. */
     static Optional<DiagramDifference> between(Diagram shipped, Diagram edited) {
         Map<String, FlowNode> originals = new LinkedHashMap<>();
         shipped.all(FlowNode.class).forEach(node -> originals.put(node.getId(), node));
+        boolean declaresQuestions = edited.all(UserTask.class)
+                .flatMap(task -> Diagram.extensions(task, CamundaProperties.class))
+                .flatMap(properties -> properties.getCamundaProperties().stream())
+                .anyMatch(property -> DECLARATIONS.contains(String.valueOf(property.getCamundaName())));
+        Set<String> inferred = declaresQuestions ? Set.of() : DECLARATIONS;
         List<String> added = new ArrayList<>();
         List<String> changed = new ArrayList<>();
         List<String> rerouted = new ArrayList<>();
@@ -40,7 +51,7 @@ public record DiagramDifference(
             FlowNode original = originals.remove(node.getId());
             if (original == null) {
                 added.add(FlowLabels.name(node));
-            } else if (!definition(shipped, original).equals(definition(edited, node))) {
+            } else if (!definition(shipped, original, inferred).equals(definition(edited, node, inferred))) {
                 changed.add(FlowLabels.name(node));
             } else if (!routes(shipped, original).equals(routes(edited, node))) {
                 rerouted.add(FlowLabels.name(node));
@@ -61,7 +72,7 @@ public record DiagramDifference(
     }
 
     /** The contents of a sub-process are compared as nodes of their own. */
-    private static List<Object> definition(Diagram diagram, FlowNode node) {
+    private static List<Object> definition(Diagram diagram, FlowNode node, Set<String> inferred) {
         Element xml = diagram.xmlOf(node);
         Map<String, String> attributes = attributes(xml);
         attributes.remove("name");
@@ -70,17 +81,19 @@ public record DiagramDifference(
                         || Set.of("extensionElements", "multiInstanceLoopCharacteristics")
                                 .contains(child.getLocalName()))
                 .toList();
-        return List.of(xml.getLocalName(), attributes, canonical(parts));
+        return List.of(xml.getLocalName(), attributes, canonical(parts, inferred));
     }
 
-    private static List<Object> canonical(List<Element> elements) {
+    private static List<Object> canonical(List<Element> elements, Set<String> inferred) {
         return elements.stream()
+                .filter(element ->
+                        !(element.getLocalName().equals("property") && inferred.contains(element.getAttribute("name"))))
                 .<Object>map(element -> List.of(
                         element.getLocalName(),
                         attributes(element),
                         Expressions.childrenOf(element).isEmpty()
                                 ? element.getTextContent().strip()
-                                : canonical(children(element))))
+                                : canonical(children(element), inferred)))
                 .toList();
     }
 
@@ -98,6 +111,10 @@ public record DiagramDifference(
             if (!IGNORED_ATTRIBUTES.contains(name) && !attribute.getNodeName().matches("xmlns.*|xsi:type")) {
                 attributes.put(name, attribute.getNodeValue());
             }
+        }
+        if (element.getLocalName().equals("in") && attributes.containsKey("source")) {
+            // a template writes the same mapping as an expression
+            attributes.putIfAbsent("sourceExpression", "${%s}".formatted(attributes.remove("source")));
         }
         return attributes;
     }

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /** Skips applications that are not running. */
 @Described(
-        name = "Halt other applications",
+        name = "Halt applications outside VCS",
         version = 2,
         text = "The step halts the applications of the approved plan that VCS does not manage. It halts "
                 + "them one by one, in the order of the inventory. It uses the commands that the inventory "

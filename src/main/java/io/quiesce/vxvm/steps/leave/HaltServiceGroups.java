@@ -22,6 +22,7 @@ import org.springframework.stereotype.Component;
 /** Halts one group at a time, and skips groups that are already offline on the node. */
 @Described(
         name = "Halt service groups",
+        keywords = {"VCS"},
         version = 2,
         text = "The step halts each service group of the approved plan that mounts nothing, parents "
                 + "before children. It asks VCS to switch the group to another node or to take it offline. "

@@ -18,6 +18,7 @@ import org.springframework.stereotype.Component;
 
 @Described(
         name = "Hand over master role",
+        keywords = {"CVM"},
         version = 2,
         text = "If the node is the master of CVM, the step has it hand this role to another member. The "
                 + "approved plan names that member. The step does this only while nothing else goes on in "

@@ -43,10 +43,10 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Leave cluster",
         version = 2,
-        text = "The step looks a last time whether anything stands in the way of the leave. Then it asks "
-                + "the node to leave. The node acts on this request only once, even if the connection is "
-                + "lost. From the request on there is no way back. The step waits until the node is out, "
-                + "however long that takes.",
+        text = "The step checks a last time whether anything stands in the way of the leave. Then it"
+                + " asks the node to leave. The node acts on this request only once, even if the "
+                + "connection is lost. From the request on there is no way back. The step waits until "
+                + "the node is out, however long that takes.",
         sets = @Described.Sets(name = "leftCleanly", text = "false: that it left cleanly has to be proved afterwards"),
         destructive = true,
         plan = true,

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** An open volume fails the step, unless two people agreed to cut off its holders. */
 @Described(
-        name = "Prove volumes closed",
+        name = "Verify volumes are closed",
         text = "Reads every volume of every shared disk group on the node. What cannot be read is not closed.",
         needs = "unmountFileSystems")
 @Component

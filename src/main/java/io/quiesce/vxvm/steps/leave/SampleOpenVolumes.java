@@ -17,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Mounts do not count as holders here, because the run unmounts them after the drain. */
 @Described(
-        name = "Sample open volumes",
+        name = "Count open volumes",
         text = "Reads on the node which shared volumes are in use and who holds each. What is only "
                 + "mounted does not count.",
         parts = Drains.class,

@@ -36,8 +36,9 @@ import org.springframework.stereotype.Component;
 
 /** Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
 @Described(
-        name = "Survey node and members",
-        text = "Looks at the node that is to leave and at every member without changing anything, and "
+        name = "Run pre-flight checks for leave",
+        keywords = {"survey", "plan"},
+        text = "Checks the node that is to leave and every member without changing anything, and "
                 + "makes the plan for the leave.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),

@@ -21,8 +21,8 @@ import org.springframework.stereotype.Component;
 /** Waits for a quiet cluster and closed volumes, and stores the {@link LeaveObstacles} of each probe as a sample. */
 @Described(
         name = "Wait until node may leave",
-        text = "Looks at the node and at the members that stay until nothing speaks against the leave. "
-                + "Nothing has been asked of the node yet.",
+        text = "Polls the node and the members that stay until nothing blocks the leave. Nothing has"
+                + " been asked of the node yet.",
         inputs =
                 @Described.Input(
                         name = "drainLimit",

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Sample recovery",
+        name = "Check resync progress",
         text = "Asks every member which volumes are being resynchronised or have to be, and how far each is.",
         parts = Drains.class,
         doneWhen = "drained")

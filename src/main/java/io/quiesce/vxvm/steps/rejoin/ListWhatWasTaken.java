@@ -16,7 +16,7 @@ import org.camunda.spin.plugin.variable.SpinValues;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "List what was taken",
+        name = "List what was stopped or moved",
         text = "Lists, from the record of the run, what has been taken from the node so far. It asks no node.",
         sets = @Described.Sets(name = "taken", text = "what was taken and how, for the form of Decide on putting back"),
         raisesStepFailed = false)

@@ -31,8 +31,9 @@ import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Survey before a rejoin",
-        text = "Looks at the node and at every member without changing anything, and makes the plan from "
+        name = "Run pre-flight checks for rejoin",
+        keywords = {"survey", "plan"},
+        text = "Checks the node and every member without changing anything, and makes the plan from "
                 + "the record of the last leave.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
