@@ -32,9 +32,6 @@ public record Identity(String node, String name, List<String> ids) {
     /** A shell line that sets {@code $boot} to the kernel's id of the current boot; empty on a system without one. */
     public static final String READ_BOOT_ID = "boot=$(cat /proc/sys/kernel/random/boot_id 2>/dev/null)\n";
 
-    private static final String NO_ID =
-            "The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read.";
-
     public Identity {
         ids = List.copyOf(ids);
     }
@@ -51,16 +48,15 @@ public record Identity(String node, String name, List<String> ids) {
         List<Finding> findings = new ArrayList<>();
         for (Identity identity : identities) {
             if (going.contains(identity.node) && identity.ids.isEmpty()) {
-                findings.add(blocks(identity.node, NO_ID));
+                findings.add(blocks(identity.node, IdentityCode.NO_ID));
             }
             if (going.contains(identity.node) && identity.ids.stream().anyMatch(engineHostIds::contains)) {
-                findings.add(blocks(identity.node, "Quiesce itself runs on this node; it would switch itself off."));
+                findings.add(blocks(identity.node, IdentityCode.ENGINE_HOST));
             }
         }
         nodesByMachine(identities).forEach((machine, nodes) -> {
             if (nodes.size() > 1 && nodes.stream().anyMatch(going::contains)) {
-                findings.add(blocks(
-                        String.join(", ", nodes), "These are one and the same machine: each is " + machine + "."));
+                findings.add(blocks(String.join(", ", nodes), IdentityCode.SAME_MACHINE, machine));
             }
         });
         return findings;

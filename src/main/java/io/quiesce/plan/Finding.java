@@ -1,6 +1,9 @@
 package io.quiesce.plan;
 
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -9,9 +12,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject the node, vPool or cluster concerned
  * @param text one sentence or two for an operator
- * @param kind a stable key for a finding whose text varies, for example with an amount; null if the text is the key
+ * @param kind the key under which consent covers a finding whose text varies, for example with an amount; null if the
+ *     text is the key
+ * @param code the {@link FindingCode#id}; null if an earlier release stored the finding. Consent and fingerprints do not
+ *     depend on code and values.
+ * @param values what the text was filled with, by name; empty if an earlier release stored the finding
  */
-public record Finding(FindingSeverity severity, String subject, String text, @Nullable String kind)
+public record Finding(
+        FindingSeverity severity,
+        String subject,
+        String text,
+        @Nullable String kind,
+        @Nullable String code,
+        Map<String, List<String>> values)
         implements Comparable<Finding> {
 
     private static final int MAX_TEXT_LENGTH = 1000;
@@ -20,15 +33,23 @@ public record Finding(FindingSeverity severity, String subject, String text, @Nu
         if (subject.isBlank() || text.isBlank()) {
             throw new IllegalArgumentException("a finding about '%s' says '%s'".formatted(subject, text));
         }
+        values = values == null ? Map.of() : Collections.unmodifiableMap(new LinkedHashMap<>(values));
     }
 
-    public Finding(FindingSeverity severity, String subject, String text) {
-        this(severity, subject, text, null);
+    /** @param values in the order in which the code names them */
+    public static Finding of(FindingSeverity severity, String subject, FindingCode code, Object... values) {
+        return new Finding(
+                severity,
+                subject,
+                code.text(values),
+                null,
+                code.id(),
+                code.template().named(values));
     }
 
     /** Returns a copy that is identified by this key instead of by its text. */
     public Finding ofKind(String word) {
-        return new Finding(severity, subject, text, word);
+        return new Finding(severity, subject, text, word, code, values);
     }
 
     /** Whether consent to this finding extends to {@code other}, which must be the same finding and no more severe. */
@@ -38,16 +59,16 @@ public record Finding(FindingSeverity severity, String subject, String text, @Nu
                 && severity.compareTo(other.severity) <= 0;
     }
 
-    public static Finding blocks(String subject, String text) {
-        return new Finding(FindingSeverity.BLOCKS, subject, text);
+    public static Finding blocks(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.BLOCKS, subject, code, values);
     }
 
-    public static Finding needsConsent(String subject, String text) {
-        return new Finding(FindingSeverity.NEEDS_CONSENT, subject, text);
+    public static Finding needsConsent(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.NEEDS_CONSENT, subject, code, values);
     }
 
-    public static Finding informs(String subject, String text) {
-        return new Finding(FindingSeverity.INFORMS, subject, text);
+    public static Finding informs(String subject, FindingCode code, Object... values) {
+        return of(FindingSeverity.INFORMS, subject, code, values);
     }
 
     /** Joins the first {@code most} findings, each with its subject. */

@@ -1,5 +1,6 @@
 package io.quiesce.hosts;
 
+import static io.quiesce.plan.Finding.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
@@ -9,14 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class IdentityTest {
 
-    private static List<String> beforeOff(List<String> going, Identity... seen) {
-        return Identity.beforeOff(List.of(seen), going, Set.of("engine")).stream()
-                .map(IdentityTest::words)
-                .toList();
-    }
-
-    private static String words(Finding finding) {
-        return finding.subject() + ": " + finding.text();
+    private static List<Finding> beforeOff(List<String> going, Identity... seen) {
+        return Identity.beforeOff(List.of(seen), going, Set.of("engine"));
     }
 
     @Test
@@ -27,9 +22,7 @@ class IdentityTest {
 
         assertThat(beforeOff(List.of("n1"), known, unknown, own)).isEmpty();
         assertThat(beforeOff(List.of("n1", "n2", "n3"), known, unknown, own))
-                .satisfiesExactly(
-                        text -> assertThat(text).startsWith("n2: The node does not say who it is"),
-                        text -> assertThat(text).startsWith("n3: Quiesce itself runs on this node"));
+                .containsExactly(blocks("n2", IdentityCode.NO_ID), blocks("n3", IdentityCode.ENGINE_HOST));
     }
 
     @Test
@@ -37,7 +30,7 @@ class IdentityTest {
         Identity one = new Identity("n1", "storage", List.of("1"));
 
         assertThat(beforeOff(List.of("n2"), one, new Identity("n2", "storage", List.of("1"))))
-                .containsExactly("n1, n2: These are one and the same machine: each is storage with the id 1.");
+                .containsExactly(blocks("n1, n2", IdentityCode.SAME_MACHINE, "storage with the id 1"));
         assertThat(beforeOff(List.of("n2"), one, new Identity("n2", "clone", List.of("1"))))
                 .isEmpty();
     }

@@ -3,6 +3,7 @@ package io.quiesce.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.SampleCode;
 import io.quiesce.powerfailure.Approval.ApprovalState;
 import java.time.Instant;
 import java.util.Collections;
@@ -57,15 +58,15 @@ class ApprovalTest {
 
     @Test
     void coversAPlanThatOnlyInforms() {
-        assertThat(asked(false).missing(false, List.of(Finding.informs("n1", "Fine."))))
+        assertThat(asked(false).missing(false, List.of(Finding.informs("n1", SampleCode.TEXT, "Fine."))))
                 .isEmpty();
     }
 
     @Test
     void coversNoRiskThatNobodyKnewOf() {
-        assertThat(asked(false).missing(false, List.of(Finding.needsConsent("n1", "It is silent."))))
+        assertThat(asked(false).missing(false, List.of(Finding.needsConsent("n1", SampleCode.TEXT, "It is silent."))))
                 .contains("n1: It is silent.");
-        assertThat(asked(false).missing(false, List.of(Finding.blocks("n2", "It has another name."))))
+        assertThat(asked(false).missing(false, List.of(Finding.blocks("n2", SampleCode.TEXT, "It has another name."))))
                 .contains("n2: It has another name.");
     }
 
@@ -77,7 +78,7 @@ class ApprovalTest {
 
     @Test
     void namesFiveFindingsAndSaysHowManyMoreThereAre() {
-        assertThat(asked(false).missing(false, Collections.nCopies(7, Finding.blocks("n1", "No."))))
+        assertThat(asked(false).missing(false, Collections.nCopies(7, Finding.blocks("n1", SampleCode.TEXT, "No."))))
                 .hasValueSatisfying(why -> assertThat(why).endsWith("n1: No. And 2 more."));
     }
 }

@@ -6,6 +6,7 @@ import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingCode;
 import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 
@@ -21,19 +22,19 @@ public abstract class VxvmFindingAssertions {
                 .toList();
     }
 
-    public void assertOnlyBlocks(String subject, String text) {
-        assertThat(graver()).containsExactly(blocks(subject, text));
+    public void assertOnlyBlocks(String subject, FindingCode code, Object... values) {
+        assertThat(graver()).containsExactly(blocks(subject, code, values));
     }
 
-    public void assertBlocks(String subject, String text) {
-        assertThat(graver()).contains(blocks(subject, text));
+    public void assertBlocks(String subject, FindingCode code, Object... values) {
+        assertThat(graver()).contains(blocks(subject, code, values));
     }
 
-    public void assertOnlyAsks(String subject, String text) {
-        assertThat(graver()).containsExactly(needsConsent(subject, text));
+    public void assertOnlyAsks(String subject, FindingCode code, Object... values) {
+        assertThat(graver()).containsExactly(needsConsent(subject, code, values));
     }
 
-    public void assertInforms(String subject, String text) {
-        assertThat(findings()).contains(informs(subject, text));
+    public void assertInforms(String subject, FindingCode code, Object... values) {
+        assertThat(findings()).contains(informs(subject, code, values));
     }
 }

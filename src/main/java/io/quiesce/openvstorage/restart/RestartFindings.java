@@ -7,9 +7,9 @@ import static io.quiesce.plan.Finding.needsConsent;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
-import io.quiesce.openvstorage.shutdown.SurveySentences;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.TimeFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +41,11 @@ public final class RestartFindings {
             Map<String, PresenceBeforeRestart> states) {
         RestartFindings rules = new RestartFindings(cluster, plan);
         if (plan.masters().isEmpty()) {
-            rules.findings.add(blocks(cluster.name(), RestartPlanSentences.NO_MASTER));
+            rules.findings.add(blocks(cluster.name(), RestartCode.NO_MASTER));
         }
         before.ifPresentOrElse(
                 shutdown -> rules.checkRecord(shutdown, usedBy, states),
-                () -> rules.findings.add(needsConsent(cluster.name(), RestartPlanSentences.NO_RECORD)));
+                () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
         states.forEach(rules::checkPresence);
         return rules.findings.stream().sorted().distinct().toList();
     }
@@ -53,23 +53,23 @@ public final class RestartFindings {
     private void checkRecord(
             PastShutdown shutdown, Optional<String> usedBy, Map<String, PresenceBeforeRestart> states) {
         if (shutdown.isBrokenOffEarly()) {
-            findings.add(needsConsent(cluster.name(), RestartPlanSentences.brokenOff(shutdown.at())));
+            findings.add(needsConsent(cluster.name(), RestartCode.BROKEN_OFF, TimeFormat.text(shutdown.at())));
             states.forEach(this::checkStillUp);
         }
         if (usedBy.isPresent()) {
-            findings.add(needsConsent(cluster.name(), RestartPlanSentences.restoredBefore(usedBy.get())));
+            findings.add(needsConsent(cluster.name(), RestartCode.RESTORED_BEFORE, usedBy.get()));
         } else if (!shutdown.unflushed().isEmpty()) {
-            findings.add(informs(SurveySentences.listed(shutdown.unflushed()), RestartPlanSentences.UNFLUSHED));
+            findings.add(informs(String.join(", ", shutdown.unflushed()), RestartCode.UNFLUSHED));
         }
         checkMastersWentOff(shutdown);
         checkNodesAreInInventory(shutdown);
-        plan.leftAlone().forEach(node -> findings.add(informs(node, RestartPlanSentences.LEFT_ALONE)));
+        plan.leftAlone().forEach(node -> findings.add(informs(node, RestartCode.LEFT_ALONE)));
     }
 
     /** No run stopped the node. If it is down, a person may be working on it. */
     private void checkStillUp(String node, PresenceBeforeRestart state) {
         if (state.presence() == NodePresence.DOWN) {
-            findings.add(needsConsent(node, RestartPlanSentences.DOWN_WITHOUT_A_RUN));
+            findings.add(needsConsent(node, RestartCode.DOWN_WITHOUT_A_RUN));
         }
     }
 
@@ -78,19 +78,19 @@ public final class RestartFindings {
                 .filter(node -> !shutdown.stopped().contains(node))
                 .toList();
         if (!stayedOn.isEmpty() && !shutdown.isOfServers()) {
-            findings.add(informs(String.join(", ", stayedOn), RestartPlanSentences.MASTERS_STAYED_ON));
+            findings.add(informs(String.join(", ", stayedOn), RestartCode.MASTERS_STAYED_ON));
         }
     }
 
     private void checkNodesAreInInventory(PastShutdown shutdown) {
         for (MachineToStart machine : shutdown.machines()) {
             if (cluster.node(machine.node()).isEmpty()) {
-                findings.add(needsConsent(machine.node(), RestartPlanSentences.machineLostItsNode(machine.name())));
+                findings.add(needsConsent(machine.node(), RestartCode.VM_LOST_ITS_NODE, machine.name()));
             }
         }
         for (String node : shutdown.roles().keySet()) {
             if (cluster.node(node).isEmpty()) {
-                findings.add(needsConsent(node, RestartPlanSentences.NODE_REMOVED));
+                findings.add(needsConsent(node, RestartCode.NODE_REMOVED));
             }
         }
     }
@@ -100,11 +100,11 @@ public final class RestartFindings {
             return;
         }
         switch (state.presence()) {
-            case UP -> findings.add(informs(node, RestartPlanSentences.upAlready(state.words())));
-            case UNKNOWN -> findings.add(informs(node, RestartPlanSentences.presenceUnknown(state.words())));
+            case UP -> findings.add(informs(node, RestartCode.UP_ALREADY, state.words()));
+            case UNKNOWN -> findings.add(informs(node, RestartCode.PRESENCE_UNKNOWN, state.words()));
             case DOWN -> {
                 if (cluster.node(node).filter(Node::canBeSwitchedOn).isEmpty()) {
-                    findings.add(informs(node, RestartPlanSentences.NO_POWER_CONTROL));
+                    findings.add(informs(node, RestartCode.NO_BMC));
                 }
             }
         }

@@ -1,20 +1,26 @@
 package io.quiesce.openvstorage.shutdown;
 
 import io.quiesce.openvstorage.arakoon.ArakoonCluster;
+import io.quiesce.openvstorage.arakoon.ArakoonMember;
 import io.quiesce.openvstorage.arakoon.Quorum;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a server may be stopped. Without the server, strictly more than half of the members of every Arakoon
  * cluster must stay healthy. Refuses if that cannot be established. Pure.
  */
 public final class QuorumGuard {
+
+    private static final String NO_ARAKOON =
+            "No Arakoon cluster was found, so whether one keeps its majority is not known.";
 
     private QuorumGuard() {}
 
@@ -26,7 +32,7 @@ public final class QuorumGuard {
      */
     public static QuorumVerdict decide(List<ArakoonCluster> clusters, String node) {
         if (clusters.isEmpty()) {
-            return new QuorumVerdict.MustStayOn(ServerSentences.NO_ARAKOON);
+            return new QuorumVerdict.MustStayOn(NO_ARAKOON);
         }
         Map<String, Quorum> remaining = new TreeMap<>();
         Set<String> unproved = new TreeSet<>();
@@ -36,7 +42,7 @@ public final class QuorumGuard {
             remaining.put(cluster.name(), quorum);
             unproved.addAll(cluster.unproved());
             if (!quorum.holds()) {
-                reasons.add(ServerSentences.majorityLost(cluster, quorum, node));
+                reasons.add(majorityLost(cluster, quorum, node));
             }
         }
         unproved.remove(node);
@@ -45,10 +51,30 @@ public final class QuorumGuard {
                 : new QuorumVerdict.MustStayOn(String.join(" ", reasons));
     }
 
+    /** Returns a note with the counts, or a blocking finding with the reason for the refusal. */
+    public static Finding finding(QuorumVerdict verdict, String node) {
+        if (!(verdict instanceof QuorumVerdict.Allowed allowed)) {
+            return Finding.blocks(node, ServerCode.QUORUM_AT_RISK, ((QuorumVerdict.MustStayOn) verdict).why());
+        }
+        List<String> counts = new ArrayList<>();
+        new TreeMap<>(allowed.remaining())
+                .forEach((name, quorum) ->
+                        counts.add("%s %d of %d".formatted(name, quorum.healthy(), quorum.members())));
+        return Finding.informs(node, ServerCode.QUORUM_KEPT, node, counts);
+    }
+
     /** Returns the counts as a sentence, or the reason for the refusal. */
     public static String sentence(QuorumVerdict verdict, String node) {
-        return verdict instanceof QuorumVerdict.Allowed allowed
-                ? ServerSentences.majoritiesStay(allowed.remaining(), node)
-                : ((QuorumVerdict.MustStayOn) verdict).why();
+        return finding(verdict, node).text();
+    }
+
+    private static String majorityLost(ArakoonCluster cluster, Quorum left, String node) {
+        String troubles = cluster.unhealthyMembers()
+                .filter(member -> !member.node().equals(node))
+                .map(ArakoonMember::troubleSentence)
+                .collect(Collectors.joining("; "));
+        String details = troubles.isEmpty() ? "" : " (" + troubles + ")";
+        return "Without %s, %d of %d members of the Arakoon cluster %s would be healthy, and at least %d must be%s."
+                .formatted(node, left.healthy(), left.members(), cluster.name(), left.members() / 2 + 1, details);
     }
 }

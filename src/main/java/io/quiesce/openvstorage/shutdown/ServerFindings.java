@@ -11,10 +11,13 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.volumes.Dtl;
 import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeState;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Derives from a survey the findings for stopping one server while the cluster keeps working. A blocking finding keeps
@@ -55,21 +58,22 @@ public final class ServerFindings {
 
     private void checkRole() {
         if (survey.factsOf(server).stream().anyMatch(facts -> facts.hasRole(OpenVStorage.BACKEND))) {
-            findings.add(blocks(server.node(), ServerSentences.BACKEND_NODE));
+            findings.add(blocks(server.node(), ServerCode.BACKEND_NODE));
         }
     }
 
     private void checkNoMachineRuns() {
-        List<VirtualMachine> running = survey.machinesToStop(server);
+        List<String> running =
+                survey.machinesToStop(server).stream().map(VirtualMachine::name).toList();
         if (!running.isEmpty()) {
-            findings.add(blocks(server.node(), ServerSentences.machinesRun(running)));
+            findings.add(blocks(server.node(), ServerCode.VMS_RUN, running));
         }
     }
 
     private void checkOtherNodesAnswer() {
         NodeReadings.failures(survey.nodes()).forEach((target, why) -> {
             if (!target.equals(server)) {
-                findings.add(needsConsent(target.node(), ServerSentences.otherNodeUnread(why))
+                findings.add(needsConsent(target.node(), ServerCode.OTHER_NODE_UNREAD, why)
                         .ofKind("silent"));
             }
         });
@@ -79,14 +83,42 @@ public final class ServerFindings {
     private void checkTransactionLogs() {
         Dtl dtl = Dtl.of(survey.volumeSample(), server);
         if (!dtl.silent().isEmpty()) {
-            findings.add(blocks(server.node(), ServerSentences.onlyCopy(survey, server, dtl.silent(), silentOwners())));
+            findings.add(onlyCopy(names(dtl.silent()), silentOwners()));
         }
         if (!dtl.behind().isEmpty()) {
-            findings.add(blocks(server.node(), ServerSentences.noSecondCopy(survey, dtl.behind(), silentOwners())));
+            findings.add(noSecondCopy(names(dtl.behind()), silentOwners()));
         }
         if (!dtl.notListed().isEmpty()) {
-            findings.add(blocks(server.node(), ServerSentences.secondCopyUnknown(dtl.notListed())));
+            findings.add(blocks(server.node(), ServerCode.SECOND_COPY_UNKNOWN, dtl.notListed()));
         }
+    }
+
+    private Finding onlyCopy(List<String> volumes, List<String> owners) {
+        if (owners.isEmpty()) {
+            return blocks(server.node(), ServerCode.ONLY_COPY, server.node(), volumes);
+        }
+        boolean allOff = survey.off().stream().map(Target::node).toList().containsAll(owners);
+        ServerCode code = allOff ? ServerCode.ONLY_COPY_OWNERS_OFF : ServerCode.ONLY_COPY_OWNERS_SILENT;
+        return blocks(server.node(), code, server.node(), volumes, owners);
+    }
+
+    private Finding noSecondCopy(List<String> volumes, List<String> owners) {
+        return owners.isEmpty()
+                ? blocks(server.node(), ServerCode.NO_SECOND_COPY, volumes)
+                : blocks(server.node(), ServerCode.NO_SECOND_COPY_OWNERS_SILENT, volumes, owners);
+    }
+
+    private List<String> names(List<Volume> volumes) {
+        Map<String, String> disks = survey.diskNames();
+        return volumes.stream()
+                .map(volume -> disks.getOrDefault(volume.key(), volume.key()) + trouble(volume))
+                .toList();
+    }
+
+    private static String trouble(Volume volume) {
+        VolumeState state = volume.state();
+        String error = volume.why().map(why -> ": " + why).orElse("");
+        return state.stuck() && state.local() ? " (" + state.word() + error + ")" : "";
     }
 
     /** The nodes that may own volumes and do not answer. */
@@ -106,20 +138,17 @@ public final class ServerFindings {
                 .filter(Volume::takesWrites)
                 .count();
         if (owned > 0) {
-            boolean mayBeTakenOver = !survey.edgeClients(server).isEmpty();
-            findings.add(informs(server.node(), ServerSentences.volumesStop(owned, mayBeTakenOver)));
+            ServerCode code =
+                    survey.edgeClients(server).isEmpty() ? ServerCode.VOLUMES_STOP : ServerCode.VOLUMES_MAY_MOVE;
+            findings.add(informs(server.node(), code, owned));
         }
     }
 
     private void checkQuorum(QuorumVerdict quorum) {
-        String text = QuorumGuard.sentence(quorum, server.node());
-        if (!(quorum instanceof QuorumVerdict.Allowed allowed)) {
-            findings.add(blocks(server.node(), text));
-            return;
-        }
-        findings.add(informs(server.node(), text));
-        if (!allowed.unproved().isEmpty()) {
-            findings.add(needsConsent(server.node(), ServerSentences.arakoonTooOld(allowed.unproved())));
+        findings.add(QuorumGuard.finding(quorum, server.node()));
+        if (quorum instanceof QuorumVerdict.Allowed allowed
+                && !allowed.unproved().isEmpty()) {
+            findings.add(needsConsent(server.node(), ServerCode.ARAKOON_TOO_OLD, new TreeSet<>(allowed.unproved())));
         }
     }
 }

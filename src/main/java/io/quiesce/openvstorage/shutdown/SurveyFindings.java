@@ -9,6 +9,7 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Node;
+import io.quiesce.inventory.Role;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.arakoon.ArakoonCensus;
 import io.quiesce.openvstorage.arakoon.ArakoonCluster;
@@ -70,11 +71,11 @@ public final class SurveyFindings {
     private void checkAnswer(Target target) {
         Reading<NodeFacts> reading = survey.nodes().get(target);
         if (survey.off().contains(target)) {
-            findings.add(needsConsent(target.node(), SurveySentences.OFF_ALREADY));
+            findings.add(needsConsent(target.node(), ShutdownCode.OFF_ALREADY));
         } else if (reading == null) {
-            findings.add(blocks(target.node(), SurveySentences.NOT_LOOKED_AT));
+            findings.add(blocks(target.node(), ShutdownCode.NOT_PROBED));
         } else if (reading instanceof NotRead<NodeFacts> failed) {
-            findings.add(blocks(target.node(), SurveySentences.nodeUnread(failed.why())));
+            findings.add(blocks(target.node(), ShutdownCode.NODE_UNREAD, failed.why()));
         }
     }
 
@@ -89,28 +90,30 @@ public final class SurveyFindings {
 
     private void checkRelease(String node, NodeFacts facts) {
         if (facts.era() == ReleaseEra.UNKNOWN) {
-            findings.add(
-                    blocks(node, facts.hasEtcd() ? SurveySentences.ETCD_RELEASE : SurveySentences.UNKNOWN_RELEASE));
+            findings.add(blocks(node, facts.hasEtcd() ? ShutdownCode.ETCD_RELEASE : ShutdownCode.UNKNOWN_RELEASE));
         }
     }
 
     private void checkRootDisk(String node, int freePercent) {
         if (freePercent < NodeFacts.ROOT_FREE_PERCENT) {
-            findings.add(informs(node, SurveySentences.littleSpace(freePercent)));
+            findings.add(informs(node, ShutdownCode.LITTLE_SPACE, freePercent));
         }
     }
 
     private void checkServices(String node, List<ServiceUnit> units) {
-        List<ServiceUnit> down = units.stream().filter(unit -> !unit.running()).toList();
+        List<String> down = units.stream()
+                .filter(unit -> !unit.running())
+                .map(unit -> unit.name() + " (" + unit.state() + ")")
+                .toList();
         if (!down.isEmpty()) {
-            findings.add(informs(node, SurveySentences.notRunning(down)));
+            findings.add(informs(node, ShutdownCode.SERVICES_DOWN, down));
         }
     }
 
     private void checkVPoolsAreInInventory(String node, NodeFacts facts) {
         for (String vpool : facts.servedVPools()) {
             if (survey.cluster().vpools().stream().map(VPool::name).noneMatch(vpool::equals)) {
-                findings.add(needsConsent(node, SurveySentences.vpoolNotInInventory(vpool)));
+                findings.add(needsConsent(node, ShutdownCode.VPOOL_NOT_IN_INVENTORY, vpool));
             }
         }
     }
@@ -118,32 +121,40 @@ public final class SurveyFindings {
     private void checkMounts(String node, NodeFacts facts) {
         facts.vpools().forEach((vpool, mount) -> {
             if (mount != MountStatus.MOUNTED && facts.serves(vpool)) {
-                findings.add(informs(node, SurveySentences.badMount(vpool, mount)));
+                ShutdownCode code =
+                        mount == MountStatus.STALE ? ShutdownCode.VPOOL_STALE : ShutdownCode.VPOOL_NOT_MOUNTED;
+                findings.add(informs(node, code, vpool));
             }
         });
     }
 
     private void checkRole(Node node, NodeFacts facts) {
         if (facts.role().isEmpty()) {
-            findings.add(blocks(node.name(), SurveySentences.unknownRole(facts)));
+            findings.add(blocks(node.name(), ShutdownCode.UNKNOWN_ROLE, facts.roleSource()));
         } else if (!node.roles().contains(facts.role().get())) {
-            findings.add(needsConsent(node.name(), SurveySentences.otherRole(node.roles(), facts)));
+            List<String> roles = node.roles().stream().map(Role::word).sorted().toList();
+            findings.add(needsConsent(
+                    node.name(),
+                    ShutdownCode.OTHER_ROLE,
+                    roles,
+                    facts.role().get().word(),
+                    facts.roleSource()));
         }
     }
 
     private void checkThatAMasterExists() {
         if (survey.withRole(OpenVStorage.MASTER).isEmpty()) {
-            findings.add(blocks(survey.cluster().name(), SurveySentences.NO_MASTER));
+            findings.add(blocks(survey.cluster().name(), ShutdownCode.NO_MASTER));
         }
     }
 
     private void checkMachines(Target target) {
         Reading<MachineListing> reading = survey.machines().get(target);
         if (reading instanceof NotRead<MachineListing> failed) {
-            findings.add(blocks(target.node(), SurveySentences.machinesUnread(failed.why())));
+            findings.add(blocks(target.node(), ShutdownCode.VMS_UNREAD, failed.why()));
         } else if (reading instanceof Read<MachineListing> listed) {
             if (!listed.value().libvirt()) {
-                findings.add(informs(target.node(), SurveySentences.NO_VIRSH));
+                findings.add(informs(target.node(), ShutdownCode.NO_VIRSH));
             }
             listed.value().machines().forEach(machine -> checkMachine(target.node(), machine));
         }
@@ -151,12 +162,16 @@ public final class SurveyFindings {
 
     private void checkMachine(String node, VirtualMachine machine) {
         if (machine.managedSave()) {
-            findings.add(needsConsent(node, SurveySentences.savedToDisk(machine)));
+            findings.add(needsConsent(node, ShutdownCode.VM_SAVED_TO_DISK, machine.name()));
         }
         switch (machine.state()) {
             case PAUSED, PMSUSPENDED, CRASHED, IDLE, NO_STATE ->
-                findings.add(needsConsent(node, SurveySentences.cannotBeAsked(machine)));
-            case IN_SHUTDOWN -> findings.add(informs(node, SurveySentences.shuttingDown(machine)));
+                findings.add(needsConsent(
+                        node,
+                        ShutdownCode.VM_CANNOT_BE_ASKED,
+                        machine.name(),
+                        machine.state().word()));
+            case IN_SHUTDOWN -> findings.add(informs(node, ShutdownCode.VM_SHUTTING_DOWN, machine.name()));
             case RUNNING, SHUT_OFF -> {}
         }
     }
@@ -166,13 +181,13 @@ public final class SurveyFindings {
                 .mapToInt(node -> survey.machinesToStop(node).size())
                 .sum();
         if (running > 0) {
-            findings.add(informs(survey.cluster().name(), SurveySentences.machinesRun(running)));
+            findings.add(informs(survey.cluster().name(), ShutdownCode.VMS_RUN, running));
         }
     }
 
     private void checkArakoon() {
         NodeReadings.failures(survey.arakoon())
-                .forEach((target, why) -> findings.add(needsConsent(target.node(), SurveySentences.arakoonUnread(why))
+                .forEach((target, why) -> findings.add(needsConsent(target.node(), ShutdownCode.ARAKOON_UNREAD, why)
                         .ofKind("arakoon")));
         ArakoonCensus.count(survey.cluster(), survey.nodes(), survey.arakoon()).forEach(this::checkMembers);
     }
@@ -185,16 +200,15 @@ public final class SurveyFindings {
                 .map(ArakoonMember::troubleSentence)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (arakoon.master().isEmpty()) {
-            findings.add(
-                    needsConsent(subject, SurveySentences.leaderless(troubles)).ofKind("no master"));
+            findings.add(needsConsent(subject, ShutdownCode.ARAKOON_WITHOUT_MASTER, troubles)
+                    .ofKind("no master"));
         } else if (!troubles.isEmpty()) {
-            findings.add(informs(subject, SurveySentences.outOfStep(troubles)));
+            findings.add(informs(subject, ShutdownCode.ARAKOON_OUT_OF_STEP, troubles));
         }
     }
 
     /** No state of RabbitMQ stands in the way of a shutdown. */
     private void checkRabbitMq() {
-        survey.rabbit().forEach((target, state) -> SurveySentences.rabbitTroubles(state)
-                .forEach(text -> findings.add(informs(target.node(), text))));
+        survey.rabbit().forEach((target, state) -> findings.addAll(RabbitFindings.of(target.node(), state)));
     }
 }

@@ -39,7 +39,7 @@ final class VPoolFindings {
         VPoolFindings rules = new VPoolFindings(survey);
         sample.notRead().forEach(rules::reportUnlistedNode);
         sample.faults().forEach(rules::reportPoolFaults);
-        sample.silentPools().forEach(vpool -> rules.findings.add(needsConsent(vpool, VPoolSentences.POOL_UNLISTED)));
+        sample.silentPools().forEach(vpool -> rules.findings.add(needsConsent(vpool, VPoolCode.POOL_UNLISTED)));
         sample.volumesByVPool().forEach((vpool, volumes) -> {
             rules.checkStuckVolumes(vpool, volumes);
             rules.checkOldSnapshots(vpool, volumes);
@@ -51,14 +51,18 @@ final class VPoolFindings {
     }
 
     private void reportUnlistedNode(Target target, String why) {
-        findings.add(
-                needsConsent(target.node(), VPoolSentences.nodeUnlisted(why)).ofKind("volumes"));
+        findings.add(needsConsent(target.node(), VPoolCode.NODE_UNLISTED, why).ofKind("volumes"));
     }
 
     private void reportPoolFaults(Target target, List<PoolFault> faults) {
         for (PoolFault fault : faults) {
-            findings.add(
-                    needsConsent(target.node(), VPoolSentences.poolFault(fault)).ofKind("volumes of " + fault.vpool()));
+            findings.add(needsConsent(
+                            target.node(),
+                            VPoolCode.POOL_FAULT,
+                            fault.vpool(),
+                            fault.state().word(),
+                            fault.why())
+                    .ofKind("volumes of " + fault.vpool()));
         }
     }
 
@@ -71,33 +75,51 @@ final class VPoolFindings {
         Map<VolumeState, List<Volume>> stuckByState =
                 volumes.stream().filter(volume -> volume.state().stuck()).collect(Collectors.groupingBy(Volume::state));
         stuckByState.forEach((state, stuck) -> {
-            String text = state == VolumeState.UNOWNED && !silentNodes.isEmpty()
-                    ? VPoolSentences.ownerIsSilent(stuck, silentNodes, survey.diskNames())
-                    : VPoolSentences.cannotBeFlushed(stuck, state, survey.diskNames());
-            findings.add(needsConsent(vpool, text).ofKind("not flushed, " + state.word()));
+            List<String> names = namesAndErrors(stuck);
+            Finding finding = state == VolumeState.UNOWNED && !silentNodes.isEmpty()
+                    ? needsConsent(vpool, VPoolCode.OWNER_IS_SILENT, names, silentNodes)
+                    : needsConsent(vpool, VPoolCode.CANNOT_BE_FLUSHED, names, state.word());
+            findings.add(finding.ofKind("not flushed, " + state.word()));
         });
     }
 
+    private List<String> namesAndErrors(List<Volume> volumes) {
+        Map<String, String> disks = survey.diskNames();
+        return volumes.stream()
+                .map(volume -> {
+                    String disk = disks.get(volume.key());
+                    String name = disk == null ? volume.id() : disk + ", " + volume.id();
+                    return name + volume.why().map(error -> " (" + error + ")").orElse("");
+                })
+                .toList();
+    }
+
     private void checkOldSnapshots(String vpool, List<Volume> volumes) {
-        if (volumes.stream().anyMatch(volume -> !volume.snapshots().isEmpty())) {
-            findings.add(informs(vpool, VPoolSentences.oldSnapshots(volumes)));
+        List<String> snapshots = volumes.stream()
+                .flatMap(volume -> volume.snapshots().stream().map(name -> volume.id() + ": " + name))
+                .toList();
+        if (!snapshots.isEmpty()) {
+            findings.add(informs(vpool, VPoolCode.OLD_SNAPSHOTS, snapshots));
         }
     }
 
     private void checkTransactionLogs(String vpool, List<Volume> volumes) {
-        List<Volume> lagging = volumes.stream().filter(Volume::hasLaggingDtl).toList();
+        List<String> lagging = volumes.stream()
+                .filter(Volume::hasLaggingDtl)
+                .map(volume -> volume.id() + " " + volume.dtl())
+                .toList();
         if (!lagging.isEmpty()) {
-            findings.add(informs(vpool, VPoolSentences.dtlLags(lagging)));
+            findings.add(informs(vpool, VPoolCode.DTL_LAGS, lagging));
         }
     }
 
     /** Reports where a node cannot list its clients: a volumedriver is too old, or the NFS clients were not read. */
     private void reportUnlistedClients(Target target) {
         for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
-            findings.add(informs(vpool, VPoolSentences.TOO_OLD_TO_LIST_CLIENTS));
+            findings.add(informs(vpool, VPoolCode.TOO_OLD_TO_LIST_CLIENTS));
         }
         if (nfsClients(target) instanceof NotRead<Set<String>> failed) {
-            findings.add(needsConsent(target.node(), VPoolSentences.nfsUnread(failed.why()))
+            findings.add(needsConsent(target.node(), VPoolCode.NFS_UNREAD, failed.why())
                     .ofKind("NFS"));
         }
     }
@@ -114,7 +136,10 @@ final class VPoolFindings {
         }
         usesByAddress.keySet().removeIf(this::isOfCluster);
         if (!usesByAddress.isEmpty()) {
-            findings.add(needsConsent(target.node(), VPoolSentences.outsideClients(usesByAddress))
+            List<String> clients = usesByAddress.entrySet().stream()
+                    .map(use -> use.getKey() + " (" + String.join(", ", use.getValue()) + ")")
+                    .toList();
+            findings.add(needsConsent(target.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
                     .ofKind("clients " + usesByAddress.keySet()));
         }
     }

@@ -2,7 +2,9 @@ package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.basics.Durations;
+import io.quiesce.basics.Json;
 import io.quiesce.lease.Lease;
+import io.quiesce.plan.Canonical;
 import io.quiesce.plan.Finding;
 import java.time.Duration;
 import java.util.List;
@@ -68,5 +70,12 @@ public record PlanView(
 
     public PlanView with(List<PlanRow> allSteps, List<ShownFinding> allFindings) {
         return new PlanView(title, reason, startedBy, drainLimit, others, from, allSteps, allFindings, vms, volumes);
+    }
+
+    /** Returns the digest of what the approver reads. That excludes the codes of the findings. */
+    public String digest() {
+        PlanView read =
+                with(steps, findings.stream().map(ShownFinding::withoutCode).toList());
+        return new Canonical(Json.write(read)).sha256();
     }
 }

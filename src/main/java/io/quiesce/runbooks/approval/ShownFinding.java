@@ -1,15 +1,19 @@
 package io.quiesce.runbooks.approval;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.plan.Finding;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A finding as the forms of plans show it.
  *
  * @param severity the value that conditions in forms test, including forms of earlier releases
  * @param importance the label shown to people
+ * @param code the stable id of the finding; absent if an earlier release stored the plan
  */
-public record ShownFinding(String severity, String importance, String subject, String text) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ShownFinding(String severity, String importance, String subject, String text, @Nullable String code) {
 
     public static ShownFinding of(Finding finding) {
         String importance =
@@ -19,10 +23,14 @@ public record ShownFinding(String severity, String importance, String subject, S
                     case INFORMS -> "Note";
                 };
         String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return new ShownFinding(severity, importance, finding.subject(), finding.text());
+        return new ShownFinding(severity, importance, finding.subject(), finding.text(), finding.code());
     }
 
     ShownFinding abridged() {
-        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text));
+        return new ShownFinding(severity, importance, Finding.abridged(subject), Finding.abridged(text), code);
+    }
+
+    ShownFinding withoutCode() {
+        return new ShownFinding(severity, importance, subject, text, null);
     }
 }

@@ -27,8 +27,9 @@ final class DrawnExceptions implements DiagramFindings {
         return ReviewedException.in(new Submission(files, Optional.empty())).stream()
                 .map(exception -> Finding.needsConsent(
                         exception.name(),
-                        "The diagram breaks the rule '%s' here on purpose: %s"
-                                .formatted(exception.rule().id(), exception.reason())))
+                        DiagramCode.RULE_EXCEPTION,
+                        exception.rule().id(),
+                        exception.reason()))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
@@ -66,23 +67,16 @@ public final class RunningApplications {
             }
         });
         if (!running.isEmpty()) {
-            findings.add(Finding.informs(
-                    application, "The application %s runs on %s.".formatted(application, String.join(", ", running))));
+            findings.add(Finding.informs(application, ApplicationCode.RUNS, application, running));
         } else if (!idle.isEmpty()) {
-            String where = findings.isEmpty() ? "runs nowhere" : "runs on no node that could tell";
-            findings.add(Finding.informs(
-                    application,
-                    "The application %s %s: its running line says no on %s."
-                            .formatted(application, where, String.join(", ", idle))));
+            ApplicationCode code = findings.isEmpty() ? ApplicationCode.RUNS_NOWHERE : ApplicationCode.NOT_SEEN_RUNNING;
+            findings.add(Finding.informs(application, code, application, idle));
         }
         return findings;
     }
 
     private static Finding unknown(String application, String node, CommandResult result) {
-        String text =
-                "The running line of the application %s gives no answer here: %s. Its step will stop and ask about this node."
-                        + " If the application never runs here, name its nodes in the inventory.";
-        return Finding.needsConsent(node, text.formatted(application, Reading.endingText(result)))
+        return Finding.needsConsent(node, ApplicationCode.STATE_UNKNOWN, application, Reading.endingText(result))
                 .ofKind("application-unknown-" + application);
     }
 }

@@ -29,27 +29,26 @@ record ControllerFindings(
     /** For a plan that cuts no power, and only asks the controllers whether nodes are off. */
     List<Finding> ofShutdown() {
         List<Finding> findings = new ArrayList<>(contradictions());
-        findings.addAll(silentControllers("it cannot tell whether the node is off, nor switch it on again"));
+        findings.addAll(silentControllers(BmcCode.SILENT_BEFORE_SHUTDOWN));
         otherOwners()
-                .forEach((target, owner) -> findings.add(needsConsent(
-                        target.node(), ControllerSentences.cannotTellOff(places.get(target), owner.node()))));
+                .forEach((target, owner) -> findings.add(
+                        needsConsent(target.node(), BmcCode.CANNOT_TELL_OFF, address(target), owner.node())));
         return findings;
     }
 
     /** For a plan that switches nodes on, and may cut their power. */
     List<Finding> ofRestart() {
         List<Finding> findings = new ArrayList<>(contradictions());
-        findings.addAll(silentControllers("a person has to switch the node on"));
+        findings.addAll(silentControllers(BmcCode.SILENT_BEFORE_RESTART));
         otherOwners()
-                .forEach((target, owner) -> findings.add(
-                        blocks(target.node(), ControllerSentences.wrongInInventory(places.get(target), owner.node()))));
+                .forEach((target, owner) ->
+                        findings.add(blocks(target.node(), BmcCode.WRONG_IN_INVENTORY, address(target), owner.node())));
         List<String> proved = nodes(Own.class);
         List<String> unproved = nodes(Unproved.class);
         if (!unproved.isEmpty()) {
-            String provedNames = proved.isEmpty() ? "none" : String.join(", ", proved);
-            findings.add(informs(cluster, ControllerSentences.unproved(String.join(", ", unproved), provedNames)));
+            findings.add(informs(cluster, BmcCode.UNPROVED, unproved, proved));
         } else if (!proved.isEmpty()) {
-            findings.add(informs(cluster, "Every controller is proved to be that of its node."));
+            findings.add(informs(cluster, BmcCode.ALL_PROVED));
         }
         return findings;
     }
@@ -79,12 +78,10 @@ record ControllerFindings(
     }
 
     /** Reports silent controllers early. A wrong password costs far more time once the nodes are off. */
-    private List<Finding> silentControllers(String consequence) {
+    private List<Finding> silentControllers(BmcCode code) {
         List<Finding> findings = new ArrayList<>();
-        silent.forEach((target, why) -> {
-            String text = ControllerSentences.controllerTellsNothing(places.get(target), why, consequence);
-            findings.add(needsConsent(target.node(), text).ofKind("controller"));
-        });
+        silent.forEach((target, why) -> findings.add(
+                needsConsent(target.node(), code, address(target), why).ofKind("controller")));
         return findings;
     }
 
@@ -92,12 +89,15 @@ record ControllerFindings(
         List<Finding> findings = new ArrayList<>();
         ownerships.forEach((target, ownership) -> {
             if (ownership instanceof Contradicted contradicted) {
-                String owner = contradicted.owner().map(Target::node).orElse("another machine");
-                findings.add(blocks(
-                        target.node(), ControllerSentences.contradicted(target.node(), places.get(target), owner)));
+                String owner = contradicted.owner().map(Target::node).orElse("");
+                findings.add(blocks(target.node(), BmcCode.CONTRADICTED, target.node(), address(target), owner));
             }
         });
         return findings;
+    }
+
+    private String address(Target target) {
+        return String.valueOf(places.get(target));
     }
 
     private Map<Target, Target> otherOwners() {

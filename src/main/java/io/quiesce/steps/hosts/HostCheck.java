@@ -7,6 +7,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.hosts.Identity;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -177,21 +178,19 @@ public final class HostCheck {
 
     static List<Finding> findingsOf(String node, Reading<InspectedHost> reading, boolean mayBeOff) {
         if (reading instanceof Reading.NotRead<InspectedHost> silent) {
-            String text = "The node does not answer: %s.".formatted(silent.why());
-            return List.of(mayBeOff ? Finding.informs(node, text) : Finding.blocks(node, text));
+            FindingSeverity severity = mayBeOff ? FindingSeverity.INFORMS : FindingSeverity.BLOCKS;
+            return List.of(Finding.of(severity, node, HostCode.NO_ANSWER, silent.why()));
         }
         InspectedHost seen = reading.orElseThrow();
         List<Finding> findings = new ArrayList<>();
         if (seen.skew().compareTo(MAX_CLOCK_SKEW) > 0) {
-            String text =
-                    "The clock is off by at least %d s.".formatted(seen.skew().toSeconds());
-            findings.add(Finding.needsConsent(node, text).ofKind("clock"));
+            findings.add(
+                    Finding.needsConsent(node, HostCode.CLOCK_SKEW, seen.skew().toSeconds())
+                            .ofKind("clock"));
         }
         if (!seen.lacks().isEmpty()) {
             // only informs, since the programs are guessed from the words of the command line
-            String text = "Programs seem to be missing that commands of the diagram call: %s."
-                    .formatted(String.join(", ", seen.lacks()));
-            findings.add(Finding.informs(node, text));
+            findings.add(Finding.informs(node, HostCode.PROGRAMS_SEEM_MISSING, seen.lacks()));
         }
         return findings;
     }

@@ -49,40 +49,35 @@ final class HostTools {
     List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> probe(target, runner)).forEach((target, reading) -> reading.asOptional()
-                    .orElse(List.of())
-                    .forEach(text -> findings.add(Finding.blocks(target.node(), text))));
+            fanOut.over(nodes, target -> probe(target, runner))
+                    .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
         }
         return findings;
     }
 
-    private static Reading<List<String>> probe(Target target, CommandRunner runner) {
+    private static Reading<List<Finding>> probe(Target target, CommandRunner runner) {
         return Reading.readable(() -> Reading.of(
                 runner.run(target, Command.read("host-tools", script(), DEADLINE)),
-                exited -> new Reading.Read<>(lacks(Sections.read(WHAT, exited)))));
+                exited -> new Reading.Read<>(lacks(target.node(), Sections.read(WHAT, exited)))));
     }
 
     static String script() {
         return Sections.PRELUDE + LOOK + Sections.END;
     }
 
-    static List<String> lacks(Sections sections) {
-        List<String> lacks = new ArrayList<>();
+    static List<Finding> lacks(String node, Sections sections) {
+        List<Finding> lacks = new ArrayList<>();
         Section missing = sections.get(WHAT, "missing");
         if (!missing.lines().isEmpty()) {
-            lacks.add("Programs are missing that every command needs: %s. Install them."
-                    .formatted(String.join(", ", missing.lines())));
+            lacks.add(Finding.blocks(node, HostCode.TOOLS_MISSING, missing.lines()));
         }
         Section ps = sections.get(WHAT, "ps");
         if (!ps.ok() && !missing.lines().contains("ps")) {
-            lacks.add(
-                    "Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install procps, or put it first in PATH.");
+            lacks.add(Finding.blocks(node, HostCode.UNSUITABLE_PS));
         }
         Section room = sections.get(WHAT, "room");
         if (!room.ok()) {
-            lacks.add(
-                    "Nothing can be written into .quiesce in the home directory of the login, where commands keep their state: %s. Make room there, or mount it writable."
-                            .formatted(String.join("; ", room.lines())));
+            lacks.add(Finding.blocks(node, HostCode.STATE_NOT_WRITABLE, room.lines()));
         }
         return lacks;
     }

@@ -3,6 +3,7 @@ package io.quiesce.steps.hosts;
 import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.needsConsent;
 
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
@@ -34,15 +35,10 @@ public final class MachineFindings {
             Optional<String> other = otherNode(machine, names);
             NodeMachine before = known.get(machine.node());
             if (other.isPresent()) {
-                findings.add(blocks(
-                        machine.node(),
-                        "The machine at this address calls itself %s. The inventory has another node of that name: %s."
-                                .formatted(machine.name(), other.get())));
+                findings.add(blocks(machine.node(), IdentityCode.NAME_OF_OTHER_NODE, machine.name(), other.get()));
             } else if (before != null && !isSame(machine, before)) {
                 findings.add(needsConsent(
-                        machine.node(),
-                        "Another machine than in the last plan answers at this address: %s, and before %s."
-                                .formatted(description(machine), description(before))));
+                        machine.node(), IdentityCode.MACHINE_CHANGED, description(machine), description(before)));
             }
         }
         return findings;
@@ -59,11 +55,6 @@ public final class MachineFindings {
     static boolean isSame(NodeMachine one, NodeMachine other) {
         return (one.id().isEmpty() || other.id().isEmpty() || one.id().equals(other.id()))
                 && (one.name().isEmpty() || other.name().isEmpty() || isCalled(one.name(), other.name()));
-    }
-
-    /** @param holder the sentences that name the other run */
-    static String heldByAnotherRun(NodeMachine machine, String holder) {
-        return "The machine %s is also a node of another cluster. %s".formatted(description(machine), holder);
     }
 
     static String description(NodeMachine machine) {

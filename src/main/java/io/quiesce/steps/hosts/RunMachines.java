@@ -1,5 +1,6 @@
 package io.quiesce.steps.hosts;
 
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.MachineLocks;
@@ -49,7 +50,11 @@ final class RunMachines {
         for (SeenMachine each : seen) {
             String holder = holders.get(each.node());
             if (holder != null) {
-                findings.add(Finding.blocks(each.node(), MachineFindings.heldByAnotherRun(each.machine(), holder))
+                findings.add(Finding.blocks(
+                                each.node(),
+                                IdentityCode.LOCKED_BY_OTHER_RUN,
+                                MachineFindings.description(each.machine()),
+                                holder)
                         .ofKind("machine locked"));
             }
         }

@@ -13,6 +13,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.hosts.RebootCommands;
 import io.quiesce.lease.MachineLocks;
 import io.quiesce.lease.NodeMachine;
@@ -122,7 +123,8 @@ final class SameMachines implements ActGuard {
 
         private Optional<String> heldByAnotherRun(SeenMachine seen) {
             return Optional.ofNullable(locks.take(runId, List.of(seen)).get(seen.node()))
-                    .map(holder -> MachineFindings.heldByAnotherRun(seen.machine(), holder))
+                    .map(holder ->
+                            IdentityCode.LOCKED_BY_OTHER_RUN.text(MachineFindings.description(seen.machine()), holder))
                     .map(sentences -> sentences.replaceFirst("\\.$", ""));
         }
 

@@ -1,6 +1,5 @@
 package io.quiesce.steps.plan;
 
-import io.quiesce.basics.Json;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.Lease;
@@ -77,7 +76,7 @@ public final class ApprovedPlan {
     public ShownPlan keep(String runId, Surveyed plan, PlanSurvey survey, PlanView view) {
         DrawnPlan own = drawn.of(runId, act -> act);
         PlanView whole = DrawnPlanView.addTo(view, own);
-        String viewDigest = new Canonical(Json.write(whole)).sha256();
+        String viewDigest = whole.digest();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
         StoredView stored = StoredView.of(whole, hash);
         // a step's bean is named after its class

@@ -1,6 +1,7 @@
 package io.quiesce.steps.plan;
 
 import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DiagramDifference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -114,14 +115,10 @@ public final class ShippedDifferences {
     public static Finding finding(DiagramDifference difference) {
         return Finding.informs(
                 difference.process(),
-                "This diagram differs from the shipped one."
-                        + sentence("Removed", difference.removed())
-                        + sentence("Changed", difference.changed())
-                        + sentence("Added", difference.added())
-                        + sentence("Other flows lead on from", difference.rerouted()));
-    }
-
-    private static String sentence(String label, List<String> names) {
-        return names.isEmpty() ? "" : " %s: '%s'.".formatted(label, String.join("', '", names));
+                DiagramCode.DIFFERS_FROM_SHIPPED,
+                difference.removed(),
+                difference.changed(),
+                difference.added(),
+                difference.rerouted());
     }
 }

@@ -100,16 +100,15 @@ public record LeaveOut(Set<String> names) {
     /** Says in what state a left-out node is. A person who counts on it must learn that it is off. */
     public static Finding ofNode(String node, Sighting sighting) {
         if (sighting.answers()) {
-            return Finding.needsConsent(node, "This node is left out. It stays as it is, with all that runs there.");
+            return Finding.needsConsent(node, LeaveOutCode.NODE_UP);
         }
         String state = sighting.silence();
         if (sighting.isProvedOff()) {
-            String text = "This node is left out, and it is off: %s. Nothing runs there that could take over.";
-            return Finding.needsConsent(node, text.formatted(state)).ofKind("left out, off");
+            return Finding.needsConsent(node, LeaveOutCode.NODE_OFF, state).ofKind("left out, off");
         }
-        String doubt = sighting.presence() == NodePresence.UP ? "it does not answer" : "it may be off";
-        String text = "This node is left out, and %s: %s. Do not count on anything that should run there.";
-        return Finding.needsConsent(node, text.formatted(doubt, state)).ofKind("left out, silent");
+        LeaveOutCode code =
+                sighting.presence() == NodePresence.UP ? LeaveOutCode.NODE_SILENT : LeaveOutCode.NODE_MAY_BE_OFF;
+        return Finding.needsConsent(node, code, state).ofKind("left out, silent");
     }
 
     /** Returns a finding that needs consent for each application left out, in any stack. */
@@ -117,10 +116,8 @@ public record LeaveOut(Set<String> names) {
         List<Finding> findings = new ArrayList<>();
         cluster.applications().stream()
                 .filter(application -> has(application.name()))
-                .forEach(application -> findings.add(Finding.needsConsent(
-                        application.name(),
-                        "This application is left out: the run neither halts nor starts it. If it runs while its storage or its host"
-                                + " goes off, it is cut off.")));
+                .forEach(application ->
+                        findings.add(Finding.needsConsent(application.name(), LeaveOutCode.APPLICATION)));
         return findings;
     }
 }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The applications that runs have halted and not restarted. Only the last run that halted one decides where it starts.
@@ -39,22 +38,19 @@ public record StillHalted(List<HaltedApplication> last, List<HaltedApplication> 
     /** Tells the approver which applications the step will start and which it will not. */
     public List<Finding> findings(String step) {
         List<Finding> findings = new ArrayList<>();
-        String halted = last.isEmpty()
-                ? "No earlier run has left an application halted."
-                : "Earlier runs have halted %s. Those on the nodes of this step are started.".formatted(listing(last));
-        findings.add(Finding.informs(step, halted));
+        findings.add(
+                last.isEmpty()
+                        ? Finding.informs(step, ApplicationCode.NONE_HALTED)
+                        : Finding.informs(step, ApplicationCode.STILL_HALTED, listing(last)));
         if (!earlier.isEmpty()) {
-            findings.add(Finding.informs(
-                    step,
-                    "The step does not start %s, since a later run has halted the same on another node. Start it by hand if it belongs on both."
-                            .formatted(listing(earlier))));
+            findings.add(Finding.informs(step, ApplicationCode.HALTED_ELSEWHERE_LATER, listing(earlier)));
         }
         return findings;
     }
 
-    private static String listing(List<HaltedApplication> applications) {
+    private static List<String> listing(List<HaltedApplication> applications) {
         return applications.stream()
                 .map(one -> "%s on %s".formatted(one.application(), one.node()))
-                .collect(Collectors.joining(", "));
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
@@ -56,10 +57,8 @@ public final class DrawnPlanner {
     public static DrawnPlan plan(List<DrawnAct> acts, RunScope scope, Map<String, List<String>> values) {
         DrawnPlanner planner = new DrawnPlanner(scope, values);
         if (acts.size() > DrawnRunbook.MAX_ACTS) {
-            planner.findings.add(Finding.blocks(
-                    scope.lease().runbook(),
-                    "With its phases the runbook has more than %d steps, which is the maximum for a plan."
-                            .formatted(DrawnRunbook.MAX_ACTS)));
+            planner.findings.add(
+                    Finding.blocks(scope.lease().runbook(), DiagramCode.TOO_MANY_STEPS, DrawnRunbook.MAX_ACTS));
         }
         acts.forEach(planner::expectAnswer);
         acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
@@ -79,12 +78,11 @@ public final class DrawnPlanner {
         Optional<String> refusal = scope.refusal(act.input("nodes"))
                 .or(() -> act.input("askOn").isEmpty() ? Optional.empty() : scope.refusal(act.input("askOn")));
         if (refusal.isPresent()) {
-            findings.add(Finding.blocks(act.name(), refusal.get()));
+            findings.add(Finding.blocks(act.name(), DiagramCode.INVALID_NODES, refusal.get()));
         } else if (hasNobodyToAsk(act)) {
-            findings.add(Finding.blocks(
-                    act.name(), "All nodes that could answer this step are left out. Leave one of them in."));
+            findings.add(Finding.blocks(act.name(), DiagramCode.NOBODY_TO_ASK));
         } else if (scope.leavesOutAll(act.input("nodes"))) {
-            findings.add(Finding.informs(act.name(), "All nodes of this step are left out, so it does nothing."));
+            findings.add(Finding.informs(act.name(), DiagramCode.ALL_NODES_LEFT_OUT));
         } else {
             addRows(act);
         }
@@ -203,10 +201,11 @@ public final class DrawnPlanner {
         try {
             String filled = FilledLine.of(line).preview(knownValues, this::gap);
             CommandInputs.valueFault(line, scope, knownValues)
-                    .ifPresent(fault -> findings.add(Finding.blocks(act.name(), fault)));
+                    .ifPresent(fault -> findings.add(Finding.blocks(act.name(), DiagramCode.INVALID_VALUE, fault)));
             return filled;
         } catch (IllegalArgumentException unusable) {
-            findings.add(Finding.blocks(act.name(), CommandInputs.lineFault(line, unusable)));
+            findings.add(
+                    Finding.blocks(act.name(), DiagramCode.INVALID_COMMAND, CommandInputs.lineFault(line, unusable)));
             return line;
         }
     }

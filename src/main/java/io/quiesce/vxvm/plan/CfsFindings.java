@@ -2,16 +2,15 @@ package io.quiesce.vxvm.plan;
 
 import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
-import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.cluster.CfsNode;
 import io.quiesce.vxvm.cluster.CfsStatus;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.cluster.MembershipState;
 import io.quiesce.vxvm.cluster.Witness;
-import io.quiesce.vxvm.vcs.CvmSentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,12 +51,12 @@ final class CfsFindings {
     List<Finding> all() {
         answers.forEach((name, member) -> member.cfs().ifPresent(cfs -> compare(new Witness(name, member), cfs)));
         membersWithoutCvm.forEach(
-                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmSentences.memberWithoutCvm(witnesses))));
+                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmCode.MEMBER_WITHOUT_CVM, witnesses)));
         outsidersWithCvm.forEach(
-                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmSentences.outsiderWithCvm(witnesses))));
+                (host, witnesses) -> findings.add(blocks(nodeOf(host), CvmCode.OUTSIDER_WITH_CVM, witnesses)));
         membersWithoutVcs.forEach((host, witnesses) -> findings.add(withoutVcsFinding(nodeOf(host), witnesses)));
         if (!notConfigured.isEmpty()) {
-            findings.add(informs(cluster, CvmSentences.notConfigured(notConfigured)));
+            findings.add(informs(cluster, CvmCode.NOT_CONFIGURED, notConfigured));
         }
         return findings;
     }
@@ -69,7 +68,7 @@ final class CfsFindings {
         Membership membership = witness.view().membership();
         if (membership.state() == MembershipState.OUT
                 && cfs.showsCvmOn(witness.view().host())) {
-            findings.add(blocks(witness.name(), CvmSentences.OUT_BUT_CVM_RUNS));
+            findings.add(blocks(witness.name(), CvmCode.OUT_BUT_CVM_RUNS));
         }
         if (!membership.isMember() || witness.unrest().isPresent()) {
             return;
@@ -94,8 +93,9 @@ final class CfsFindings {
     }
 
     private Finding withoutVcsFinding(String name, Set<String> witnesses) {
-        String text = CvmSentences.noClusterManager(witnesses);
-        return leaving && name.equals(node) ? blocks(name, text) : needsConsent(name, text);
+        FindingSeverity severity =
+                leaving && name.equals(node) ? FindingSeverity.BLOCKS : FindingSeverity.NEEDS_CONSENT;
+        return Finding.of(severity, name, CvmCode.NO_CLUSTER_MANAGER, witnesses);
     }
 
     private String nodeOf(String host) {

@@ -9,13 +9,13 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.VeritasNames;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.cluster.MembershipState;
 import io.quiesce.vxvm.cluster.Witness;
 import io.quiesce.vxvm.cluster.Witnesses;
-import io.quiesce.vxvm.vcs.CvmSentences;
 import io.quiesce.vxvm.volumes.DiskGroup;
 import io.quiesce.vxvm.volumes.RecoveryTask;
 import io.quiesce.vxvm.volumes.SharedVolume;
@@ -66,10 +66,10 @@ final class ClusterFindings {
 
     List<Finding> all() {
         if (cluster.node(node).isEmpty()) {
-            findings.add(blocks(node, CvmSentences.NOT_IN_INVENTORY));
+            findings.add(blocks(node, CvmCode.NOT_IN_INVENTORY));
         }
         if (silent.containsKey(node)) {
-            findings.add(blocks(node, CvmSentences.nodeIsSilent(silent.get(node))));
+            findings.add(blocks(node, CvmCode.NODE_IS_SILENT, silent.get(node)));
         }
         checkSilentNodes();
         checkSameMembers();
@@ -101,12 +101,11 @@ final class ClusterFindings {
                 }
             }
         });
-        unseen.forEach(
-                (host, witness) -> findings.add(blocks(cluster.name(), CvmSentences.unknownMember(witness, host))));
+        unseen.forEach((host, witness) -> findings.add(blocks(cluster.name(), CvmCode.UNKNOWN_MEMBER, witness, host)));
         uncounted.forEach((name, why) -> findings.add(
                 unseen.isEmpty() && !joined.isEmpty()
-                        ? informs(name, CvmSentences.outsiderIsSilent(why))
-                        : blocks(name, CvmSentences.possibleMemberIsSilent(why))));
+                        ? informs(name, CvmCode.OUTSIDER_IS_SILENT, why)
+                        : blocks(name, CvmCode.POSSIBLE_MEMBER_IS_SILENT, why)));
     }
 
     /** Maps each member host that matches no probed node to the first node that counts that host. */
@@ -132,15 +131,14 @@ final class ClusterFindings {
     }
 
     private Finding silentMemberFinding(String name, String why) {
-        String text = CvmSentences.memberIsSilent(why);
         return leaving || joined.size() < Witnesses.NEEDED
-                ? blocks(name, text)
-                : needsConsent(name, text).ofKind("silent");
+                ? blocks(name, CvmCode.MEMBER_IS_SILENT, why)
+                : needsConsent(name, CvmCode.MEMBER_IS_SILENT, why).ofKind("silent");
     }
 
     private void checkSameMembers() {
         Witnesses.disagreement(joined)
-                .ifPresent(views -> findings.add(blocks(cluster.name(), CvmSentences.differentMembers(views))));
+                .ifPresent(views -> findings.add(blocks(cluster.name(), CvmCode.DIFFERENT_MEMBERS, views)));
     }
 
     private void checkSameMaster() {
@@ -150,7 +148,10 @@ final class ClusterFindings {
             masters.put(witness.name(), witness.hosts(masterId.stream().boxed().toList()));
         }
         if (new TreeSet<>(masters.values()).size() > 1) {
-            findings.add(blocks(cluster.name(), CvmSentences.differentMasters(masters)));
+            List<String> views = masters.entrySet().stream()
+                    .map(entry -> entry.getKey() + " names " + entry.getValue())
+                    .toList();
+            findings.add(blocks(cluster.name(), CvmCode.DIFFERENT_MASTERS, views));
         }
     }
 
@@ -158,7 +159,7 @@ final class ClusterFindings {
         Membership membership = member.membership();
         List<String> countedBy = Witness.names(joined, witness -> witness.counts(member.host()));
         if (!membership.isMember() && !countedBy.isEmpty()) {
-            findings.add(blocks(name, CvmSentences.outsiderIsCounted(membership.stateText(), countedBy.get(0))));
+            findings.add(blocks(name, CvmCode.OUTSIDER_IS_COUNTED, membership.stateText(), countedBy.get(0)));
         }
     }
 
@@ -168,37 +169,42 @@ final class ClusterFindings {
         OptionalInt id = member.membership().nodeId();
         String mapped = witness.hosts(id.stream().boxed().toList());
         if (!mapped.equals(member.host())) {
-            findings.add(blocks(witness.name(), CvmSentences.otherNameInMap(member.host(), mapped, id)));
+            findings.add(blocks(
+                    witness.name(),
+                    CvmCode.OTHER_NAME_IN_MAP,
+                    member.host(),
+                    mapped,
+                    id.stream().boxed().toList()));
         }
     }
 
     private void checkQuiet(String name, Member member) {
         Membership membership = member.membership();
         if (membership.state() != MembershipState.OUT && !membership.isMember()) {
-            findings.add(blocks(name, CvmSentences.inTransition(membership.stateText())));
+            findings.add(blocks(name, CvmCode.IN_TRANSITION, membership.stateText()));
         }
         Witness witness = new Witness(name, member);
         Member own = answers.get(node);
         if (leaving && own != null && witness.seesLeaving(own.host())) {
-            findings.add(blocks(node, CvmSentences.LEAVING_ALREADY));
+            findings.add(blocks(node, CvmCode.LEAVING_ALREADY));
         } else {
-            witness.unrest().ifPresent(what -> findings.add(blocks(cluster.name(), CvmSentences.notQuiet(what))));
+            witness.unrest().ifPresent(what -> findings.add(blocks(cluster.name(), CvmCode.NOT_QUIET, what)));
         }
     }
 
     private void checkConfigd(String name, Member member) {
         boolean isConcerned = member.membership().isMember() || name.equals(node);
         if (!member.mode().configd() && isConcerned) {
-            findings.add(blocks(name, CvmSentences.CONFIGD_DISABLED));
+            findings.add(blocks(name, CvmCode.CONFIGD_DISABLED));
             return;
         }
         if (member.membership().isMember() && !member.mode().hasRole()) {
-            findings.add(blocks(name, CvmSentences.ROLE_NOT_SETTLED));
+            findings.add(blocks(name, CvmCode.ROLE_NOT_SETTLED));
         }
         List<String> unusable = DiskGroup.disabledSharedNames(member.groups());
         if (!unusable.isEmpty()) {
-            String text = CvmSentences.groupsDisabled(unusable);
-            findings.add(name.equals(node) ? blocks(name, text) : needsConsent(name, text));
+            FindingSeverity severity = name.equals(node) ? FindingSeverity.BLOCKS : FindingSeverity.NEEDS_CONSENT;
+            findings.add(Finding.of(severity, name, CvmCode.GROUPS_DISABLED, unusable));
         }
     }
 
@@ -207,16 +213,17 @@ final class ClusterFindings {
         List<String> witnesses =
                 Witness.names(joined, witness -> witness.view().ports().jeopardy());
         if (!witnesses.isEmpty()) {
-            findings.add(needsConsent(cluster.name(), CvmSentences.jeopardy(witnesses))
-                    .ofKind("jeopardy"));
+            findings.add(
+                    needsConsent(cluster.name(), CvmCode.JEOPARDY, witnesses).ofKind("jeopardy"));
         }
     }
 
     private void checkTask(String name, RecoveryTask task) {
         findings.add(
                 leaving
-                        ? blocks(name, CvmSentences.taskDelaysLeave(task))
-                        : needsConsent(name, CvmSentences.taskDelaysJoin(task)).ofKind("task " + task.id()));
+                        ? blocks(name, CvmCode.TASK_DELAYS_LEAVE, task.description())
+                        : needsConsent(name, CvmCode.TASK_DELAYS_JOIN, task.description())
+                                .ofKind("task " + task.id()));
     }
 
     private void checkVolumeStates() {
@@ -231,19 +238,19 @@ final class ClusterFindings {
             }
         });
         recovering.forEach((key, states) -> findings.add(recoveryFinding(key, states)));
-        detached.forEach((key, states) -> findings.add(needsConsent(key, CvmSentences.volumeUnusable(states))));
+        detached.forEach((key, states) -> findings.add(needsConsent(key, CvmCode.VOLUME_UNUSABLE, states)));
     }
 
     private Finding recoveryFinding(String key, Set<String> states) {
-        String state = String.join(" or ", states);
+
         if (!leaving) {
-            return needsConsent(key, CvmSentences.recoveryDelaysJoin(state)).ofKind("recovery");
+            return needsConsent(key, CvmCode.RECOVERY_DELAYS_JOIN, states).ofKind("recovery");
         }
         if (states.stream().noneMatch(SharedVolume::isKnown)) {
-            return needsConsent(key, CvmSentences.unknownVolumeState(state));
+            return needsConsent(key, CvmCode.UNKNOWN_VOLUME_STATE, states);
         }
         return states.contains("SYNC")
-                ? blocks(key, CvmSentences.recoveryDelaysLeave(state))
-                : needsConsent(key, CvmSentences.needsRecoveryAlready(state));
+                ? blocks(key, CvmCode.RECOVERY_DELAYS_LEAVE, states)
+                : needsConsent(key, CvmCode.NEEDS_RECOVERY_ALREADY, states);
     }
 }

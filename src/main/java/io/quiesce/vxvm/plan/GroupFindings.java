@@ -10,7 +10,7 @@ import io.quiesce.vxvm.vcs.GroupMove;
 import io.quiesce.vxvm.vcs.GroupOrder;
 import io.quiesce.vxvm.vcs.ServiceGroup;
 import io.quiesce.vxvm.vcs.Vcs;
-import io.quiesce.vxvm.vcs.VcsSentences;
+import io.quiesce.vxvm.vcs.VcsCode;
 import io.quiesce.vxvm.volumes.ClusterMount;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,33 +46,36 @@ final class GroupFindings {
     private void checkEngine() {
         String state = vcs.systems().getOrDefault(host, "unknown");
         if (!state.equals("RUNNING")) {
-            findings.add(blocks(plan.node(), VcsSentences.engineNotRunning(state)));
+            findings.add(blocks(plan.node(), VcsCode.ENGINE_NOT_RUNNING, state));
         }
         vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
     }
 
     private void checkAttributes() {
         if (!vcs.engineShutdown().isEmpty() && !vcs.engineShutdown().equals("Enable")) {
-            findings.add(informs(plan.cluster(), VcsSentences.engineShutdown(vcs.engineShutdown())));
+            VcsCode code = vcs.engineShutdown().startsWith("Prompt")
+                    ? VcsCode.ENGINE_SHUTDOWN_PROMPTS
+                    : VcsCode.ENGINE_SHUTDOWN_REFUSES;
+            findings.add(informs(plan.cluster(), code, vcs.engineShutdown()));
         }
         List<String> deporting = vcs.deporting().stream().sorted().toList();
         if (!deporting.isEmpty()) {
-            findings.add(needsConsent(plan.cluster(), VcsSentences.deportsOnOffline(deporting)));
+            findings.add(needsConsent(plan.cluster(), VcsCode.DEPORTS_ON_OFFLINE, deporting));
         }
     }
 
     private void checkCvmGroup(ServiceGroup group) {
         if (group.frozen()) {
-            findings.add(blocks(group.name(), VcsSentences.CVM_FROZEN));
+            findings.add(blocks(group.name(), VcsCode.CVM_FROZEN));
         }
         if (group.isMoving(host)) {
-            findings.add(blocks(group.name(), VcsSentences.CVM_MOVING));
+            findings.add(blocks(group.name(), VcsCode.CVM_MOVING));
         } else if (group.flags(host).stream().noneMatch(Set.of("ONLINE", "PARTIAL")::contains)) {
-            findings.add(blocks(group.name(), VcsSentences.cvmNotOnline(flagsText(group))));
+            findings.add(blocks(group.name(), VcsCode.CVM_NOT_ONLINE, flagsText(group)));
         }
         checkMountsOfCvmGroup(group);
         if (!group.programTypes().isEmpty()) {
-            findings.add(needsConsent(group.name(), VcsSentences.cvmHasPrograms(group.programTypes())));
+            findings.add(needsConsent(group.name(), VcsCode.CVM_HAS_PROGRAMS, group.programTypes()));
         }
     }
 
@@ -84,42 +87,42 @@ final class GroupFindings {
                 .sorted()
                 .toList();
         if (!mounted.isEmpty()) {
-            findings.add(blocks(group.name(), VcsSentences.cvmHasMounts(mounted)));
+            findings.add(blocks(group.name(), VcsCode.CVM_HAS_MOUNTS, mounted));
         }
     }
 
     private void checkMove(GroupMove move, ServiceGroup group) {
         if (group.frozen()) {
-            findings.add(blocks(group.name(), VcsSentences.FROZEN));
+            findings.add(blocks(group.name(), VcsCode.FROZEN));
         }
         if (group.isMoving(host)) {
-            findings.add(blocks(group.name(), VcsSentences.moving(flagsText(group))));
+            findings.add(blocks(group.name(), VcsCode.MOVING, flagsText(group)));
         } else if (group.flags(host).stream().noneMatch(ACTIVE::contains)) {
-            findings.add(blocks(group.name(), VcsSentences.stateUnknown(flagsText(group))));
+            findings.add(blocks(group.name(), VcsCode.STATE_UNKNOWN, flagsText(group)));
         }
         if (group.mixesProgramsAndMounts()) {
-            findings.add(needsConsent(group.name(), VcsSentences.PROGRAMS_AND_MOUNTS));
+            findings.add(needsConsent(group.name(), VcsCode.PROGRAMS_AND_MOUNTS));
         }
         if (move.mounts() && (group.mixesProgramsAndMounts() || !group.mounts())) {
-            findings.add(needsConsent(group.name(), VcsSentences.HALTED_AFTER_DRAIN));
+            findings.add(needsConsent(group.name(), VcsCode.HALTED_AFTER_DRAIN));
         }
         checkDestination(move, group);
     }
 
     private void checkDestination(GroupMove move, ServiceGroup group) {
         if (!move.to().isEmpty()) {
-            findings.add(informs(group.name(), VcsSentences.switchedTo(move.to())));
+            findings.add(informs(group.name(), VcsCode.SWITCHED_TO, move.to()));
             return;
         }
         List<String> elsewhere = group.systems().stream()
                 .filter(system -> !system.equals(host) && group.isOnline(system))
                 .toList();
         if (!elsewhere.isEmpty()) {
-            findings.add(informs(group.name(), VcsSentences.keepsRunningOn(elsewhere)));
+            findings.add(informs(group.name(), VcsCode.KEEPS_RUNNING_ON, elsewhere));
         } else if (canMove(group)) {
-            findings.add(informs(group.name(), VcsSentences.OFFLINE_AS_ASKED));
+            findings.add(informs(group.name(), VcsCode.OFFLINE_AS_ASKED));
         } else {
-            findings.add(needsConsent(group.name(), VcsSentences.NOBODY_TAKES_OVER));
+            findings.add(needsConsent(group.name(), VcsCode.NOBODY_TAKES_OVER));
         }
     }
 

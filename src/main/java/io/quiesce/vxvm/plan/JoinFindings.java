@@ -43,12 +43,12 @@ public final class JoinFindings {
         JoinFindings rules = new JoinFindings(node, members.values());
         rules.findings.addAll(new ClusterFindings(cluster, node, false, looks).all());
         if (members.isEmpty()) {
-            rules.findings.add(blocks(cluster.name(), JoinSentences.NO_MEMBER));
+            rules.findings.add(blocks(cluster.name(), JoinCode.NO_MEMBER));
         }
         if (looks.get(node) instanceof Reading.Read<Member> own) {
             rules.checkNode(own.value(), somethingIsToBePutBack);
         }
-        rules.findings.add(informs(cluster.name(), JoinSentences.DISKS_PAUSE));
+        rules.findings.add(informs(cluster.name(), JoinCode.DISKS_PAUSE));
         return rules.findings.stream().sorted().distinct().toList();
     }
 
@@ -58,12 +58,12 @@ public final class JoinFindings {
             // VCS joins a node automatically at boot, but does not undo the other changes of the leave
             findings.add(
                     somethingIsToBePutBack
-                            ? informs(node, JoinSentences.JOINED_BY_ITSELF)
-                            : blocks(node, JoinSentences.MEMBER_ALREADY));
+                            ? informs(node, JoinCode.JOINED_BY_ITSELF)
+                            : blocks(node, JoinCode.MEMBER_ALREADY));
             return;
         }
         if (membership.state() == MembershipState.OUT && !membership.reason().isEmpty()) {
-            findings.add(informs(node, JoinSentences.lastReason(membership.reason())));
+            findings.add(informs(node, JoinCode.LAST_REASON, membership.reason()));
         }
         findings.add(actorFinding(member));
         members.stream().flatMap(other -> other.vcs().stream()).forEach(vcs -> checkVcs(vcs, member.host()));
@@ -71,14 +71,13 @@ public final class JoinFindings {
 
     private Finding actorFinding(Member member) {
         return switch (Actor.forJoin(member, members)) {
-            case VCS ->
-                informs(node, member.actor() == Actor.VCS ? JoinSentences.BY_VCS : JoinSentences.VCS_STARTS_FIRST);
+            case VCS -> informs(node, member.actor() == Actor.VCS ? JoinCode.BY_VCS : JoinCode.VCS_STARTS_FIRST);
             case NONE ->
                 members.stream().anyMatch(other -> other.actor() != Actor.NONE)
-                        ? blocks(node, JoinSentences.MONITOR_ONLY_ON_MEMBERS)
-                        : informs(node, JoinSentences.WITHOUT_MONITOR);
-            case SERVICEGUARD -> blocks(node, JoinSentences.SERVICEGUARD);
-            case UNCLEAR -> blocks(node, JoinSentences.ACTOR_UNCLEAR);
+                        ? blocks(node, JoinCode.MONITOR_ONLY_ON_MEMBERS)
+                        : informs(node, JoinCode.WITHOUT_MONITOR);
+            case SERVICEGUARD -> blocks(node, JoinCode.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, JoinCode.ACTOR_UNCLEAR);
         };
     }
 
@@ -86,10 +85,10 @@ public final class JoinFindings {
         vcs.troubles().forEach(trouble -> findings.add(trouble.finding()));
         vcs.cvm().ifPresent(cvm -> {
             if (cvm.frozen()) {
-                findings.add(blocks(cvm.name(), JoinSentences.CVM_FROZEN));
+                findings.add(blocks(cvm.name(), JoinCode.CVM_FROZEN));
             }
             if (!cvm.mayRunOn(host)) {
-                findings.add(blocks(cvm.name(), JoinSentences.notInSystemList(host)));
+                findings.add(blocks(cvm.name(), JoinCode.NOT_IN_SYSTEM_LIST, host));
             }
         });
     }

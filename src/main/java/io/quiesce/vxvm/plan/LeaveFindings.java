@@ -44,7 +44,7 @@ public final class LeaveFindings {
     private void checkNode(Member member) {
         if (!member.membership().isMember()) {
             findings.add(
-                    blocks(node, LeaveSentences.notAMember(member.membership().stateText())));
+                    blocks(node, LeaveCode.NOT_A_MEMBER, member.membership().stateText()));
             return;
         }
         checkSurvivors(member);
@@ -58,9 +58,9 @@ public final class LeaveFindings {
     private void checkSecondLook(String name, Member member) {
         Reading<Membership> later = survey.later().get(name);
         if (later == null) {
-            findings.add(blocks(name, LeaveSentences.NO_SECOND_LOOK));
+            findings.add(blocks(name, LeaveCode.NO_SECOND_PROBE));
         } else if (later instanceof NotRead<Membership> failed) {
-            findings.add(blocks(name, LeaveSentences.silentAtSecondLook(failed.why())));
+            findings.add(blocks(name, LeaveCode.SECOND_PROBE_FAILED, failed.why()));
         } else {
             checkUnchanged(name, member.membership(), later.orElseThrow());
         }
@@ -68,57 +68,57 @@ public final class LeaveFindings {
 
     private void checkUnchanged(String name, Membership before, Membership after) {
         if (!after.sequence().equals(before.sequence())) {
-            findings.add(blocks(name, LeaveSentences.reconfigured(before.sequence(), after.sequence())));
+            findings.add(blocks(name, LeaveCode.RECONFIGURED, before.sequence(), after.sequence()));
         } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
-            findings.add(blocks(name, LeaveSentences.RECONFIGURATION_BEGAN));
+            findings.add(blocks(name, LeaveCode.RECONFIGURATION_BEGAN));
         }
     }
 
     private void checkSurvivors(Member member) {
         int others = member.membership().members().size() - 1;
         if (others <= 0) {
-            findings.add(blocks(node, LeaveSentences.LAST_MEMBER));
+            findings.add(blocks(node, LeaveCode.LAST_MEMBER));
         } else if (others == 1) {
-            findings.add(needsConsent(node, LeaveSentences.ONE_SURVIVOR));
+            findings.add(needsConsent(node, LeaveCode.ONE_SURVIVOR));
         }
     }
 
     private Finding actorFinding(Member member) {
         return switch (member.actor()) {
-            case VCS -> informs(node, LeaveSentences.byVcs(plan.cvmGroup()));
+            case VCS -> informs(node, LeaveCode.BY_VCS, plan.cvmGroup());
             case NONE -> findingWithoutMonitor();
-            case SERVICEGUARD -> blocks(node, LeaveSentences.SERVICEGUARD);
-            case UNCLEAR -> blocks(node, LeaveSentences.ACTOR_UNCLEAR);
+            case SERVICEGUARD -> blocks(node, LeaveCode.SERVICEGUARD);
+            case UNCLEAR -> blocks(node, LeaveCode.ACTOR_UNCLEAR);
         };
     }
 
     private Finding findingWithoutMonitor() {
         for (Member other : Member.answeredAmong(survey.others()).values()) {
             if (other.actor() != Actor.NONE) {
-                return blocks(node, LeaveSentences.monitorOnlyOn(other.node()));
+                return blocks(node, LeaveCode.MONITOR_ONLY_ON, other.node());
             }
         }
-        return informs(node, LeaveSentences.WITHOUT_MONITOR);
+        return informs(node, LeaveCode.WITHOUT_MONITOR);
     }
 
     private void checkMaster(Member member) {
         boolean masterById =
                 member.membership().nodeId().equals(member.membership().masterId());
         if (masterById != member.isMaster() && member.mode().configd()) {
-            findings.add(blocks(node, LeaveSentences.MASTER_UNCLEAR));
+            findings.add(blocks(node, LeaveCode.MASTER_UNCLEAR));
         } else if (!plan.newMaster().isEmpty()) {
-            findings.add(informs(node, LeaveSentences.handsMasterTo(plan.newMaster())));
+            findings.add(informs(node, LeaveCode.HANDS_MASTER_TO, plan.newMaster()));
         } else if (member.isMaster() && !LeavePlan.canHandMasterOn(member)) {
-            String text = LeaveSentences.protocolTooOld(member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL);
-            findings.add(needsConsent(node, text).ofKind(LEAVES_AS_MASTER));
+            findings.add(needsConsent(
+                            node, LeaveCode.PROTOCOL_TOO_OLD, member.protocol().orElse(0), LeavePlan.MASTER_PROTOCOL)
+                    .ofKind(LEAVES_AS_MASTER));
         } else if (member.isMaster()) {
-            findings.add(blocks(node, LeaveSentences.NO_SUCCESSOR));
+            findings.add(blocks(node, LeaveCode.NO_SUCCESSOR));
         }
     }
 
     private void checkApplications() {
-        plan.applications().forEach(name -> findings.add(informs(node, LeaveSentences.applicationIsHalted(name))));
-        survey.unknown()
-                .forEach((name, why) -> findings.add(blocks(node, LeaveSentences.applicationUnknown(name, why))));
+        plan.applications().forEach(name -> findings.add(informs(node, LeaveCode.APPLICATION_IS_HALTED, name)));
+        survey.unknown().forEach((name, why) -> findings.add(blocks(node, LeaveCode.APPLICATION_UNKNOWN, name, why)));
     }
 }

@@ -33,7 +33,7 @@ final class VolumeFindings {
 
     List<Finding> all(Member member, Reading<Openness> look) {
         if (look instanceof NotRead<Openness> failed) {
-            return List.of(blocks(plan.node(), OpenVolumeSentences.unreadable(failed.why())));
+            return List.of(blocks(plan.node(), OpenVolumeCode.UNREADABLE, failed.why()));
         }
         Openness openness = look.orElseThrow();
         checkEveryGroupWasRead(member, openness);
@@ -46,14 +46,14 @@ final class VolumeFindings {
     private void checkEveryGroupWasRead(Member member, Openness openness) {
         long listed = member.groups().stream().filter(DiskGroup::shared).count();
         if (listed != openness.groups()) {
-            findings.add(blocks(plan.node(), OpenVolumeSentences.groupsMissing(openness.groups(), listed)));
+            findings.add(blocks(plan.node(), OpenVolumeCode.GROUPS_MISSING, openness.groups(), listed));
         }
     }
 
     private void checkHolders(Openness openness, String volume) {
         List<Holder> holders = openness.holders().getOrDefault(volume, List.of());
         if (holders.isEmpty() || holders.stream().anyMatch(holder -> holder.kind() == HolderKind.UNKNOWN)) {
-            findings.add(blocks(volume, OpenVolumeSentences.KERNEL_OPENER));
+            findings.add(blocks(volume, OpenVolumeCode.KERNEL_OPENER));
             return;
         }
         List<String> programs = holders.stream()
@@ -62,11 +62,10 @@ final class VolumeFindings {
                 .toList();
         findings.add(
                 programs.isEmpty()
-                        ? informs(volume, OpenVolumeSentences.heldBy(openness.holdersText(volume)))
+                        ? informs(volume, OpenVolumeCode.HELD_BY, openness.holdersText(volume))
                         : programsFinding(volume, programs));
         for (Holder holder : holders) {
-            Optional<String> text = advice(holder).map(advice -> OpenVolumeSentences.releaseByHand(holder, advice));
-            text.ifPresent(sentence -> findings.add(needsConsent(volume, sentence)));
+            advice(holder).ifPresent(code -> findings.add(needsConsent(volume, code, holder.description())));
         }
     }
 
@@ -75,40 +74,42 @@ final class VolumeFindings {
      * cluster after the service groups have moved. Processes come and go, so the consent applies to the volume.
      */
     private static Finding programsFinding(String volume, List<String> programs) {
-        return needsConsent(volume, OpenVolumeSentences.usedBy(programs)).ofKind("used by programs");
+        return needsConsent(volume, OpenVolumeCode.USED_BY_PROGRAMS, programs).ofKind("used by programs");
     }
 
     /** Tells the operator how to release a holder; empty if the run releases it or the drain waits for it. */
-    private Optional<String> advice(Holder holder) {
+    private Optional<OpenVolumeCode> advice(Holder holder) {
         return switch (holder.kind()) {
-            case NFS_EXPORT -> Optional.of(OpenVolumeSentences.UNEXPORT);
-            case SWAP -> Optional.of(OpenVolumeSentences.SWAP_OFF);
-            case LOOP -> Optional.of(OpenVolumeSentences.DETACH);
+            case NFS_EXPORT -> Optional.of(OpenVolumeCode.HELD_BY_EXPORT);
+            case SWAP -> Optional.of(OpenVolumeCode.HELD_BY_SWAP);
+            case LOOP -> Optional.of(OpenVolumeCode.HELD_BY_LOOP_DEVICE);
             case CHECKPOINT ->
                 plan.mounts().stream().map(Holder::of).anyMatch(holder::equals)
                         ? Optional.empty()
-                        : Optional.of(OpenVolumeSentences.UNMOUNT);
+                        : Optional.of(OpenVolumeCode.HELD_BY_CHECKPOINT);
             case PROCESS, MOUNT, UNKNOWN -> Optional.empty();
         };
     }
 
     private void checkMount(ClusterMount mount) {
         if (plan.mounts().contains(mount)) {
-            findings.add(informs(plan.node(), OpenVolumeSentences.unmountedByRun(mount)));
+            findings.add(informs(plan.node(), OpenVolumeCode.UNMOUNTED_BY_RUN, mount.point(), mount.checkpoint()));
             checkLock(mount);
         } else if (!mount.lockKey().isEmpty() && !mount.lockKey().equals(KEY_OF_VCS)) {
-            findings.add(needsConsent(plan.node(), OpenVolumeSentences.foreignKey(mount)));
+            findings.add(needsConsent(plan.node(), OpenVolumeCode.FOREIGN_KEY, mount.point(), mount.checkpoint()));
         }
         if (!mount.isCheckpoint() && mount.primary().equals(plan.host())) {
-            findings.add(informs(plan.node(), OpenVolumeSentences.primary(mount, nextPrimary(mount))));
+            findings.add(nextPrimary(mount)
+                    .map(next -> informs(plan.node(), OpenVolumeCode.PRIMARY_MOVES, mount.point(), next))
+                    .orElseGet(() -> informs(plan.node(), OpenVolumeCode.PRIMARY_NOT_NEEDED, mount.point())));
         }
     }
 
     private void checkLock(ClusterMount mount) {
         if (!Mounts.canUnmount(mount)) {
-            findings.add(blocks(plan.node(), OpenVolumeSentences.unusableKey(mount)));
+            findings.add(blocks(plan.node(), OpenVolumeCode.UNUSABLE_KEY, mount.point(), mount.checkpoint()));
         } else if (mount.lock()) {
-            findings.add(informs(plan.node(), OpenVolumeSentences.unlocked(mount)));
+            findings.add(informs(plan.node(), OpenVolumeCode.UNLOCKED, mount.point(), mount.checkpoint()));
         }
     }
 

@@ -15,8 +15,8 @@ public record ResourceTrouble(String resource, String system, String state) {
 
     public Finding finding() {
         return AttributeTable.isKnownFlag(state)
-                ? blocks(resource, VcsSentences.givenUp(system, state))
-                : needsConsent(resource, VcsSentences.unknownFlag(system, state));
+                ? blocks(resource, VcsCode.GIVEN_UP, system, state)
+                : needsConsent(resource, VcsCode.UNKNOWN_FLAG, system, state);
     }
 
     /** Describes the trouble as a clause for a longer sentence. */

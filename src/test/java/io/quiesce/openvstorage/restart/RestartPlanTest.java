@@ -51,9 +51,9 @@ class RestartPlanTest {
         return Optional.of(before(List.of("m1", "m2", "m3")));
     }
 
-    private static void needsConsent(List<Finding> findings, String text) {
-        assertThat(findings).extracting(Finding::severity).containsExactly(FindingSeverity.NEEDS_CONSENT);
-        assertThat(findings.get(0).text()).contains(text);
+    private static void needsConsent(List<Finding> findings, RestartCode code, Object... values) {
+        assertThat(findings).singleElement().satisfies(finding -> assertThat(finding)
+                .isEqualTo(Finding.needsConsent(finding.subject(), code, values)));
     }
 
     @Test
@@ -140,21 +140,24 @@ class RestartPlanTest {
 
         assertThat(findings(before, Optional.empty(), Map.of())).singleElement().satisfies(finding -> {
             assertThat(finding.subject()).isEqualTo("db01-root.raw of db01");
-            assertThat(finding.text()).contains("did not flush");
+            assertThat(finding.code()).isEqualTo(RestartCode.UNFLUSHED.id());
         });
         assertThat(findings(before, Optional.of("a restart of olga"), Map.of()))
-                .noneMatch(finding -> finding.text().contains("did not flush"));
+                .extracting(Finding::code)
+                .doesNotContain(RestartCode.UNFLUSHED.id());
     }
 
     @Test
     void aMissingRecordNeedsConsent() {
-        needsConsent(findings(Optional.empty(), Optional.empty(), Map.of()), "no record of a shutdown");
+        needsConsent(findings(Optional.empty(), Optional.empty(), Map.of()), RestartCode.NO_RECORD);
     }
 
     @Test
     void aRecordThatWasUsedAlreadyNeedsConsent() {
         needsConsent(
-                findings(allMastersStopped(), Optional.of("the run of yesterday"), Map.of()), "the run of yesterday");
+                findings(allMastersStopped(), Optional.of("the run of yesterday"), Map.of()),
+                RestartCode.RESTORED_BEFORE,
+                "the run of yesterday");
     }
 
     @Test
@@ -164,7 +167,7 @@ class RestartPlanTest {
 
         assertThat(RestartPlan.of(cluster, Optional.of(before)).machines())
                 .containsExactly(new MachineToStart("e1", "db01"));
-        needsConsent(findings(Optional.of(before), Optional.empty(), Map.of()), "web01");
+        needsConsent(findings(Optional.of(before), Optional.empty(), Map.of()), RestartCode.VM_LOST_ITS_NODE, "web01");
     }
 
     @Test

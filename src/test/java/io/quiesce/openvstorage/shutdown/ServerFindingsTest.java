@@ -5,7 +5,11 @@ import static io.quiesce.openvstorage.node.Fixtures.machine;
 import static io.quiesce.openvstorage.node.Fixtures.read;
 import static io.quiesce.openvstorage.node.Fixtures.unreachable;
 import static io.quiesce.openvstorage.node.Fixtures.volume;
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
+import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.openvstorage.arakoon.Quorum;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
@@ -35,10 +39,9 @@ class ServerFindingsTest {
         return ServerFindings.of(survey.build(), at(server), stopMachines, quorum);
     }
 
-    private List<String> blocking(String server) {
+    private List<Finding> blocking(String server) {
         return findings(server).stream()
                 .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
-                .map(finding -> finding.subject() + ": " + finding.text())
                 .toList();
     }
 
@@ -46,16 +49,15 @@ class ServerFindingsTest {
     void letsAServerGoThatTheOthersCanDoWithout() {
         assertThat(blocking("m1")).isEmpty();
         assertThat(blocking("e1")).isEmpty();
-        assertThat(findings("m1"))
-                .extracting(Finding::text)
-                .contains("Without m1, more than half stay healthy in every Arakoon cluster: ovsdb 2 of 3.");
+        assertThat(findings("m1")).contains(informs("m1", ServerCode.QUORUM_KEPT, "m1", "ovsdb 2 of 3"));
     }
 
     @Test
     void keepsAMasterOnlineWithTheNumbersWhenTheQuorumNeedsIt() {
         quorum = new QuorumVerdict.MustStayOn("Without m1, 1 of 3 would be healthy.");
 
-        assertThat(blocking("m1")).containsExactly("m1: Without m1, 1 of 3 would be healthy.");
+        assertThat(blocking("m1"))
+                .containsExactly(blocks("m1", ServerCode.QUORUM_AT_RISK, "Without m1, 1 of 3 would be healthy."));
     }
 
     @Test
@@ -63,7 +65,8 @@ class ServerFindingsTest {
         survey.readings.put(at("e1"), unreachable());
 
         assertThat(blocking("e1"))
-                .anySatisfy(text -> assertThat(text).startsWith("e1: The node could not be looked at"));
+                .extracting(Finding::subject, Finding::code)
+                .contains(tuple("e1", ShutdownCode.NODE_UNREAD.id()));
     }
 
     @Test
@@ -79,14 +82,14 @@ class ServerFindingsTest {
 
     @Test
     void keepsABackendNodeOnline() {
-        assertThat(blocking("b1")).anySatisfy(text -> assertThat(text).contains("backend node"));
+        assertThat(blocking("b1")).extracting(Finding::code).contains(ServerCode.BACKEND_NODE.id());
     }
 
     @Test
     void followsTheNodeAndNotTheInventoryForTheRole() {
         survey.nodes.get("e1").role(OpenVStorage.BACKEND);
 
-        assertThat(blocking("e1")).anySatisfy(text -> assertThat(text).contains("backend node"));
+        assertThat(blocking("e1")).extracting(Finding::code).contains(ServerCode.BACKEND_NODE.id());
     }
 
     @Test
@@ -97,8 +100,7 @@ class ServerFindingsTest {
 
         stopMachines = false;
 
-        assertThat(blocking("e1"))
-                .containsExactly("e1: 1 virtual machine runs here (web01), and this run was told to stop none.");
+        assertThat(blocking("e1")).containsExactly(blocks("e1", ServerCode.VMS_RUN, "web01"));
         assertThat(blocking("m1")).isEmpty();
     }
 
@@ -114,9 +116,7 @@ class ServerFindingsTest {
     void keepsAServerOnlineWhoseTransactionLogsTheOthersNeed() {
         survey.volumes("m2", withLog("v1", "vp1id-m2", "DEGRADED"));
 
-        assertThat(blocking("m1"))
-                .containsExactly("m1: Recent writes of 1 volume of other nodes have no full second copy yet: vp1/v1."
-                        + " Wait until they have.");
+        assertThat(blocking("m1")).containsExactly(blocks("m1", ServerCode.NO_SECOND_COPY, "vp1/v1"));
         assertThat(blocking("m2")).as("its own volume goes with it").isEmpty();
     }
 
@@ -132,11 +132,13 @@ class ServerFindingsTest {
                 volume("vp1", "v2", "vp1id-e2", VolumeState.NOT_LOCAL));
 
         assertThat(blocking("m1"))
-                .containsExactly("m1: e2 is off, so the only copy of recent writes of 2 volumes may be on m1."
-                        + " Bring e2 back first.");
+                .containsExactly(
+                        blocks("m1", ServerCode.ONLY_COPY_OWNERS_OFF, "m1", List.of("vp1/v1", "vp1/v2"), "e2"));
 
         survey.off.clear();
-        assertThat(blocking("m1")).singleElement().asString().contains("e2 does not answer, so the only copy");
+        assertThat(blocking("m1"))
+                .containsExactly(
+                        blocks("m1", ServerCode.ONLY_COPY_OWNERS_SILENT, "m1", List.of("vp1/v1", "vp1/v2"), "e2"));
     }
 
     @Test
@@ -146,10 +148,7 @@ class ServerFindingsTest {
                 Set.of("vp1", "vp2"), volumes, List.of(), List.of(), Set.of(), Map.of("vp1/v1", "root.raw of db01"));
         survey.volumes.put(at("m1"), read(report));
 
-        assertThat(blocking("m1"))
-                .containsExactly(
-                        "m1: Nobody answers for root.raw of db01, so the only copy of recent writes of 1 volume"
-                                + " may be on m1. Bring them back first.");
+        assertThat(blocking("m1")).containsExactly(blocks("m1", ServerCode.ONLY_COPY, "m1", "root.raw of db01"));
     }
 
     @Test
@@ -163,10 +162,7 @@ class ServerFindingsTest {
     void saysHowManyVolumesNobodyCanUseMeanwhile() {
         survey.volumes("m1", withLog("v1", "vp1id-m1", "OK_SYNC"));
 
-        assertThat(findings("m1"))
-                .extracting(Finding::text)
-                .contains(
-                        "1 volume runs on this server and stops with it. Nobody can use it until the server is back.");
+        assertThat(findings("m1")).contains(informs("m1", ServerCode.VOLUMES_STOP, 1));
     }
 
     @Test
@@ -176,11 +172,7 @@ class ServerFindingsTest {
         VolumeReport report = new VolumeReport(Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of());
         survey.volumes.put(at("m1"), read(report));
 
-        assertThat(findings("m1"))
-                .extracting(Finding::text)
-                .contains(
-                        "2 volumes run on this server and stop with it. Another node may take over those that are used"
-                                + " over the network.");
+        assertThat(findings("m1")).contains(informs("m1", ServerCode.VOLUMES_MAY_MOVE, 2));
     }
 
     private static Volume withLog(String id, String owner, String dtl) {
@@ -193,8 +185,6 @@ class ServerFindingsTest {
 
         assertThat(findings("m3"))
                 .filteredOn(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
-                .extracting(Finding::text)
-                .containsExactly(
-                        "Arakoon is too old to say whether a member still catches up: m1, m2. Make sure that none was started lately.");
+                .containsExactly(needsConsent("m3", ServerCode.ARAKOON_TOO_OLD, List.of("m1", "m2")));
     }
 }

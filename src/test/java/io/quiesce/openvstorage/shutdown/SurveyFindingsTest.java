@@ -6,6 +6,8 @@ import static io.quiesce.openvstorage.node.Fixtures.machine;
 import static io.quiesce.openvstorage.node.Fixtures.read;
 import static io.quiesce.openvstorage.node.Fixtures.unreachable;
 import static io.quiesce.openvstorage.node.Fixtures.volume;
+import static io.quiesce.plan.Finding.blocks;
+import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +30,7 @@ import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeState;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingCode;
 import io.quiesce.plan.FindingSeverity;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +49,12 @@ class SurveyFindingsTest {
         return SurveyFindings.of(survey.build());
     }
 
-    private void says(FindingSeverity severity, String subject, String... parts) {
-        assertThat(findings()).singleElement().satisfies(f -> {
-            assertThat(f.severity()).isEqualTo(severity);
-            assertThat(f.subject()).isEqualTo(subject);
-            assertThat(f.text()).contains(parts);
-        });
+    private void says(FindingSeverity severity, String subject, FindingCode code, Object... values) {
+        assertThat(findings())
+                .singleElement()
+                .usingRecursiveComparison()
+                .ignoringFields("kind")
+                .isEqualTo(Finding.of(severity, subject, code, values));
     }
 
     @Test
@@ -63,7 +66,7 @@ class SurveyFindingsTest {
     void aNodeThatDoesNotAnswerBlocks() {
         survey.readings.put(at("e1"), unreachable());
 
-        says(FindingSeverity.BLOCKS, "e1", "could not be looked at", "no route");
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.NODE_UNREAD, "nothing was sent: no route");
     }
 
     @Test
@@ -71,7 +74,7 @@ class SurveyFindingsTest {
         survey.readings.put(at("e1"), unreachable());
         survey.off.add(at("e1"));
 
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "is off already", "not flushed");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.OFF_ALREADY);
         ShutdownPlan plan = ShutdownPlan.of(survey.build(), false);
         assertThat(plan.unknown()).isEmpty();
         assertThat(plan.extras()).extracting(NodeToPowerOff::node).containsExactly("e2");
@@ -81,43 +84,42 @@ class SurveyFindingsTest {
     void aNodeThatWasForgottenBlocks() {
         survey.nodes.remove("b2");
 
-        says(FindingSeverity.BLOCKS, "b2", "was not looked at");
+        says(FindingSeverity.BLOCKS, "b2", ShutdownCode.NOT_PROBED);
     }
 
     @Test
     void anUnknownReleaseBlocks() {
         survey.nodes.get("m1").era = ReleaseEra.UNKNOWN;
 
-        says(FindingSeverity.BLOCKS, "m1", "release of Open vStorage is not known");
+        says(FindingSeverity.BLOCKS, "m1", ShutdownCode.UNKNOWN_RELEASE);
     }
 
     @Test
     void aReleaseThatKeepsItsConfigurationInEtcdBlocks() {
         survey.nodes.get("m1").services("ovs-etcd-config").era = ReleaseEra.UNKNOWN;
 
-        says(FindingSeverity.BLOCKS, "m1", "configuration lies in etcd", "2.7.0 to 2.7.2");
+        says(FindingSeverity.BLOCKS, "m1", ShutdownCode.ETCD_RELEASE);
     }
 
     @Test
     void aRoleThatDiffersFromTheInventoryNeedsConsent() {
         survey.nodes.get("e1").role(OpenVStorage.MASTER);
 
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "inventory says extra", "node says master", "ovs.json");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.OTHER_ROLE, "extra", "master", "ovs.json");
     }
 
     @Test
     void anUnknownRoleBlocks() {
         survey.nodes.get("e1").role = Optional.empty();
 
-        says(FindingSeverity.BLOCKS, "e1", "role of the node is not known");
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.UNKNOWN_ROLE, "ovs.json");
     }
 
     @Test
     void aClusterWithoutAMasterBlocks() {
         List.of("m1", "m2", "m3").forEach(m -> survey.nodes.get(m).role(OpenVStorage.EXTRA));
 
-        assertThat(findings()).hasSize(4).first().satisfies(f -> assertThat(f.text())
-                .contains("No node says that it is a master"));
+        assertThat(findings()).hasSize(4).first().isEqualTo(blocks("ovs", ShutdownCode.NO_MASTER));
     }
 
     @ParameterizedTest
@@ -125,10 +127,7 @@ class SurveyFindingsTest {
     void aMachineThatCannotHearNeedsConsent(DomainState state) {
         survey.machines("e1", machine("db", state));
 
-        assertThat(findings()).anySatisfy(f -> {
-            assertThat(f.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
-            assertThat(f.text()).contains("db", state.word(), "cannot be asked");
-        });
+        assertThat(findings()).contains(needsConsent("e1", ShutdownCode.VM_CANNOT_BE_ASKED, "db", state.word()));
     }
 
     @Test
@@ -136,26 +135,26 @@ class SurveyFindingsTest {
         survey.machines("e1", machine("a", DomainState.RUNNING), machine("b", DomainState.SHUT_OFF));
         survey.machines("m1", machine("c", DomainState.RUNNING));
 
-        says(FindingSeverity.INFORMS, "ovs", "2 virtual machines are running");
+        says(FindingSeverity.INFORMS, "ovs", ShutdownCode.VMS_RUN, 2);
     }
 
     @Test
     void aMachineThatWasSavedToDiskNeedsConsent() {
         survey.machines("e1", new VirtualMachine("db", Optional.empty(), DomainState.SHUT_OFF, true, true));
 
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "saved to disk");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VM_SAVED_TO_DISK, "db");
     }
 
     @Test
     void aDeadLibvirtBlocks() {
         survey.machines.put(at("e1"), unreachable());
-        says(FindingSeverity.BLOCKS, "e1", "is not known");
+        says(FindingSeverity.BLOCKS, "e1", ShutdownCode.VMS_UNREAD, "nothing was sent: no route");
     }
 
     @Test
     void aMissingLibvirtInforms() {
         survey.machines.put(at("e1"), read(new MachineListing(false, List.of(), new Reading.Read<>(Set.of()))));
-        says(FindingSeverity.INFORMS, "e1", "no virsh");
+        says(FindingSeverity.INFORMS, "e1", ShutdownCode.NO_VIRSH);
     }
 
     @ParameterizedTest
@@ -163,14 +162,14 @@ class SurveyFindingsTest {
     void aVolumeThatCannotBeFlushedNeedsConsent(VolumeState state) {
         survey.volumes("m1", volume("vp1", "a", "vp1id-m1", state));
 
-        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1 volume cannot be flushed", state.word(), "a");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", VPoolCode.CANNOT_BE_FLUSHED, "a", state.word());
     }
 
     @Test
     void aVolumeOfAnAbsentOwnerNeedsConsent() {
         survey.volumes("m1", volume("vp1", "a", "vp1id-m9", VolumeState.NOT_LOCAL));
 
-        says(FindingSeverity.NEEDS_CONSENT, "vp1", "unowned");
+        says(FindingSeverity.NEEDS_CONSENT, "vp1", VPoolCode.CANNOT_BE_FLUSHED, "a", "unowned");
     }
 
     @Test
@@ -182,8 +181,8 @@ class SurveyFindingsTest {
         assertThat(findings())
                 .filteredOn(finding -> finding.subject().equals("vp1"))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.text())
-                        .isEqualTo("How 1 volume is stays unknown, since e1 did not answer and may own it: a"));
+                .isEqualTo(needsConsent("vp1", VPoolCode.OWNER_IS_SILENT, "a", "e1")
+                        .ofKind("not flushed, unowned"));
     }
 
     @Test
@@ -194,14 +193,19 @@ class SurveyFindingsTest {
         }
         survey.volumes("m1", many.toArray(Volume[]::new));
 
-        says(FindingSeverity.NEEDS_CONSENT, "vp1", "1000 volumes", "v0", "v500", "v999");
+        assertThat(findings()).singleElement().satisfies(finding -> {
+            assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
+            assertThat(finding.subject()).isEqualTo("vp1");
+            assertThat(finding.code()).isEqualTo(VPoolCode.CANNOT_BE_FLUSHED.id());
+            assertThat(finding.values().get("volumes")).hasSize(1000).contains("v0", "v500", "v999");
+        });
     }
 
     @Test
     void aVolumedriverThatIsDownNeedsConsent() {
         survey.volumes.put(at("m1"), read(fault("vp1", VolumeState.VOLUMEDRIVER_DOWN)));
 
-        says(FindingSeverity.NEEDS_CONSENT, "m1", "vp1", "volumedriver-down");
+        says(FindingSeverity.NEEDS_CONSENT, "m1", VPoolCode.POOL_FAULT, "vp1", "volumedriver-down", "why");
     }
 
     @Test
@@ -217,7 +221,7 @@ class SurveyFindingsTest {
     void volumesThatCouldNotBeListedNeedConsent() {
         survey.volumes.put(at("e1"), unreachable());
 
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "volumes of the node could not be listed");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", VPoolCode.NODE_UNLISTED, "nothing was sent: no route");
     }
 
     @Test
@@ -229,19 +233,18 @@ class SurveyFindingsTest {
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
 
-        String warning = "Other machines use its storage over the network: %s."
-                + " Stop what runs there first, or its disks go away.";
         assertThat(findings())
                 .contains(
-                        needsConsent("e1", warning.formatted("10.0.0.7 (vp1/a)"))
+                        needsConsent("e1", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.7 (vp1/a)")
                                 .ofKind("clients [10.0.0.7]"),
-                        needsConsent("e2", warning.formatted("10.0.0.9 (NFS)")).ofKind("clients [10.0.0.9]"));
+                        needsConsent("e2", VPoolCode.OUTSIDE_CLIENTS, "10.0.0.9 (NFS)")
+                                .ofKind("clients [10.0.0.9]"));
     }
 
     @Test
     void unknownNfsClientsNeedConsent() {
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), unreachable())));
-        says(FindingSeverity.NEEDS_CONSENT, "e2", "over NFS is not known", "no route");
+        says(FindingSeverity.NEEDS_CONSENT, "e2", VPoolCode.NFS_UNREAD, "nothing was sent: no route");
     }
 
     @Test
@@ -249,7 +252,7 @@ class SurveyFindingsTest {
         VolumeReport old = new VolumeReport(Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of());
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
-        says(FindingSeverity.INFORMS, "vp1", "Nobody can know", "older than 6.1");
+        says(FindingSeverity.INFORMS, "vp1", VPoolCode.TOO_OLD_TO_LIST_CLIENTS);
     }
 
     @Test
@@ -258,18 +261,16 @@ class SurveyFindingsTest {
         survey.volumes("m1", volume);
 
         assertThat(findings())
-                .extracting(Finding::text)
                 .containsExactlyInAnyOrder(
-                        "Snapshots of earlier runs were left behind: a: quiesce-1-x.",
-                        "The distributed transaction log is not in step: a DEGRADED.");
-        assertThat(findings()).extracting(Finding::severity).containsOnly(FindingSeverity.INFORMS);
+                        informs("vp1", VPoolCode.OLD_SNAPSHOTS, "a: quiesce-1-x"),
+                        informs("vp1", VPoolCode.DTL_LAGS, "a DEGRADED"));
     }
 
     @Test
     void servicesThatAreDownInform() {
         survey.nodes.get("m1").services.add(new ServiceUnit("ovs-workers", "stop/waiting", 0));
 
-        says(FindingSeverity.INFORMS, "m1", "Not running: ovs-workers (stop/waiting)");
+        says(FindingSeverity.INFORMS, "m1", ShutdownCode.SERVICES_DOWN, "ovs-workers (stop/waiting)");
     }
 
     /** No step would probe that vPool's volumes, and the nodes would power off with unflushed writes. */
@@ -277,7 +278,7 @@ class SurveyFindingsTest {
     void aVPoolThatTheInventoryLacksNeedsConsent() {
         survey.nodes.get("e1").services("ovs-volumedriver_vp3");
 
-        says(FindingSeverity.NEEDS_CONSENT, "e1", "vp3", "inventory does not have");
+        says(FindingSeverity.NEEDS_CONSENT, "e1", ShutdownCode.VPOOL_NOT_IN_INVENTORY, "vp3");
     }
 
     @Test
@@ -286,8 +287,9 @@ class SurveyFindingsTest {
         survey.nodes.get("b1").vpools = Map.of("vp1", MountStatus.NOT_MOUNTED);
 
         assertThat(findings())
-                .extracting(Finding::text)
-                .containsExactlyInAnyOrder("The vPool vp1 does not answer here.", "The vPool vp2 is not mounted here.");
+                .containsExactlyInAnyOrder(
+                        informs("m1", ShutdownCode.VPOOL_STALE, "vp1"),
+                        informs("m1", ShutdownCode.VPOOL_NOT_MOUNTED, "vp2"));
     }
 
     @Test
@@ -296,51 +298,74 @@ class SurveyFindingsTest {
                 .forEach(m -> survey.arakoon.put(
                         at(m), read(Map.of("ovsdb", Fixtures.SEEKS, "voldrv", Fixtures.led(m, "m1")))));
 
-        says(FindingSeverity.NEEDS_CONSENT, "arakoon ovsdb", "has no master", "m1 seeks a master");
+        says(
+                FindingSeverity.NEEDS_CONSENT,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_WITHOUT_MASTER,
+                List.of(
+                        "m1 seeks a master (Wait_for_promises)",
+                        "m2 seeks a master (Wait_for_promises)",
+                        "m3 seeks a master (Wait_for_promises)"));
     }
 
     @Test
     void severalMembersThatLeadNeedConsent() {
         survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.LEADS, "voldrv", Fixtures.FOLLOWS)));
 
-        says(FindingSeverity.NEEDS_CONSENT, "arakoon ovsdb", "several that lead: m1, m2");
+        says(
+                FindingSeverity.NEEDS_CONSENT,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_WITHOUT_MASTER,
+                List.of(
+                        "m1 is one of several that lead: m1, m2",
+                        "m2 is one of several that lead: m1, m2",
+                        "m3 is one of several that lead: m1, m2"));
     }
 
     @Test
     void oneMemberThatCatchesUpInforms() {
         survey.arakoon.put(at("m2"), read(Map.of("ovsdb", Fixtures.CATCHES_UP, "voldrv", Fixtures.FOLLOWS)));
 
-        says(FindingSeverity.INFORMS, "arakoon ovsdb", "m2 still catches up");
+        says(
+                FindingSeverity.INFORMS,
+                "arakoon ovsdb",
+                ShutdownCode.ARAKOON_OUT_OF_STEP,
+                "m2 still catches up with the master (Slave_discovered_other_master)");
     }
 
     @Test
     void anArakoonThatWasNotReadNeedsConsent() {
         survey.arakoon.put(at("m2"), unreachable());
 
-        says(FindingSeverity.NEEDS_CONSENT, "m2", "not known here");
+        says(FindingSeverity.NEEDS_CONSENT, "m2", ShutdownCode.ARAKOON_UNREAD, "nothing was sent: no route");
     }
 
     @Test
     void rabbitMqOnlyInforms() {
         Set<String> nodes = Set.of("rabbit@m1", "rabbit@m2");
-        rabbit(new RabbitState.Down("nodedown"), "is down");
-        rabbit(new RabbitState.BrokerStopped("waits"), "is stopped");
-        rabbit(new RabbitState.NotAllowed("Only root"), "could not be asked");
+        rabbit(new RabbitState.Down("nodedown"), ShutdownCode.RABBITMQ_DOWN, "nodedown");
+        rabbit(new RabbitState.BrokerStopped("waits"), ShutdownCode.RABBITMQ_STOPPED, "waits");
+        rabbit(new RabbitState.NotAllowed("Only root"), ShutdownCode.RABBITMQ_NOT_ALLOWED, "Only root");
         rabbit(
                 new RabbitState.Answering(nodes, nodes, Set.of(), Map.of("rabbit@m1", Set.of("rabbit@m2")), List.of()),
-                "partitioned");
+                ShutdownCode.RABBITMQ_PARTITIONED,
+                "{rabbit@m1=[rabbit@m2]}");
         rabbit(
                 new RabbitState.Answering(nodes, Set.of("rabbit@m1"), Set.of(), Map.of(), List.of()),
-                "misses rabbit@m2");
-        rabbit(new RabbitState.Answering(nodes, nodes, Set.of(), Map.of(), List.of("disk")), "alarm: disk");
+                ShutdownCode.RABBITMQ_MISSES_NODES,
+                "rabbit@m2");
+        rabbit(
+                new RabbitState.Answering(nodes, nodes, Set.of(), Map.of(), List.of("disk")),
+                ShutdownCode.RABBITMQ_ALARM,
+                "disk");
 
         survey.rabbit.put(at("m1"), unreachable());
-        says(FindingSeverity.INFORMS, "m1", "did not answer");
+        says(FindingSeverity.INFORMS, "m1", ShutdownCode.RABBITMQ_UNREAD, "nothing was sent: no route");
     }
 
-    private void rabbit(RabbitState state, String part) {
+    private void rabbit(RabbitState state, FindingCode code, String value) {
         survey.rabbit.put(at("m1"), read(state));
-        says(FindingSeverity.INFORMS, "m1", part);
+        says(FindingSeverity.INFORMS, "m1", code, value);
     }
 
     @Test
@@ -349,7 +374,7 @@ class SurveyFindingsTest {
         assertThat(findings()).isEmpty();
 
         survey.nodes.get("e1").rootFree = 9;
-        says(FindingSeverity.INFORMS, "e1", "9%");
+        says(FindingSeverity.INFORMS, "e1", ShutdownCode.LITTLE_SPACE, 9);
     }
 
     @Test

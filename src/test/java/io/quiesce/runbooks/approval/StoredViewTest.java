@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.SampleCode;
 import io.quiesce.runbooks.approval.PlanView.Guest;
 import io.quiesce.runbooks.approval.PlanView.HeldVolume;
 import java.util.List;
@@ -26,7 +27,7 @@ class StoredViewTest {
     private static StoredView withListsOf(int count) {
         PlanView view = EMPTY.with(
                         PlanRow.numbered(many(count, i -> new PlannedAct("e1", "stop vm" + i))),
-                        many(count, i -> ShownFinding.of(Finding.informs("e1", "note " + i))))
+                        many(count, i -> ShownFinding.of(Finding.informs("e1", SampleCode.TEXT, "note " + i))))
                 .withGuests(many(count, i -> new Guest("e1", "vm" + i, "running", "no")))
                 .withVolumes(many(count, i -> new HeldVolume("dg/vol" + i, "pid 1", "process")));
         return StoredView.of(view, "abc").withChanges("bert", many(count, i -> new PlanChange("differs", "e1", "x")));
@@ -55,8 +56,8 @@ class StoredViewTest {
     @Test
     void aFormGetsBothEndsOfALongFindingAndIsToldOfTheRest() {
         String text = "Halted: %s. Restart them.".formatted(String.join(", ", many(1000, i -> "volume" + i)));
-        StoredView view =
-                StoredView.of(EMPTY.with(List.of(), List.of(ShownFinding.of(Finding.blocks("vp1", text)))), "abc");
+        StoredView view = StoredView.of(
+                EMPTY.with(List.of(), List.of(ShownFinding.of(Finding.blocks("vp1", SampleCode.TEXT, text)))), "abc");
 
         assertThat(view.whole().at("/findings/0/text").asText()).isEqualTo(text);
         assertThat(view.forForm("run-1").at("/findings/0/text").asText())

@@ -37,10 +37,11 @@ class DrawnExceptionsIT {
                 "decide");
 
         assertThat(diagrams.of(run))
-                .containsExactly(
-                        Finding.needsConsent(
-                                "Decide long drain",
-                                "The diagram breaks the rule 'endless-wait' here on purpose: the night shift looks every hour"));
+                .containsExactly(Finding.needsConsent(
+                        "Decide long drain",
+                        DiagramCode.RULE_EXCEPTION,
+                        "endless-wait",
+                        "the night shift looks every hour"));
         runtime.deleteProcessInstance(run, "the test is over");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.steps.support.ApplicationCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +23,8 @@ class RunningApplicationsTest {
 
         assertThat(findings("p1", "p2"))
                 .containsExactly(
-                        Finding.informs("db", "The application db runs nowhere: its running line says no on p1, p2."),
-                        Finding.informs("web", "The application web runs on p2."));
+                        Finding.informs("db", ApplicationCode.RUNS_NOWHERE, "db", List.of("p1", "p2")),
+                        Finding.informs("web", ApplicationCode.RUNS, "web", List.of("p2")));
     }
 
     @Test
@@ -37,9 +38,16 @@ class RunningApplicationsTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.subject()).isEqualTo("p1");
-                    assertThat(finding.text()).contains("application db", "db: not found");
+                    assertThat(finding.code()).isEqualTo(ApplicationCode.STATE_UNKNOWN.id());
+                    assertThat(finding.values().get("application")).containsExactly("db");
+                    assertThat(finding.values().get("reason"))
+                            .singleElement()
+                            .asString()
+                            .contains("db: not found");
                 });
-        assertThat(findings).noneMatch(finding -> finding.text().contains("db runs nowhere"));
+        assertThat(findings)
+                .filteredOn(finding -> finding.subject().equals("db"))
+                .containsExactly(Finding.informs("db", ApplicationCode.NOT_SEEN_RUNNING, "db", "p2"));
     }
 
     @Test

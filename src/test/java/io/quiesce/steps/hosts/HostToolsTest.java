@@ -1,5 +1,6 @@
 package io.quiesce.steps.hosts;
 
+import static io.quiesce.plan.Finding.blocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -7,6 +8,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Target;
+import io.quiesce.plan.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,9 +27,9 @@ class HostToolsTest {
         return host;
     }
 
-    private static List<String> lacks(PretendedHost host) {
+    private static List<Finding> lacks(PretendedHost host) {
         Command look = Command.read("look", HostTools.script(), Duration.ofSeconds(9));
-        return HostTools.lacks(Sections.read("the look", (Exited) host.run(new Target("c", "n1"), look)));
+        return HostTools.lacks("n1", Sections.read("the look", (Exited) host.run(new Target("c", "n1"), look)));
     }
 
     @Test
@@ -38,20 +40,18 @@ class HostToolsTest {
     @Test
     void namesTheProgramsThatAreNotThere() {
         assertThat(lacks(host().without("/bin/setsid").without("/bin/sha256sum")))
-                .containsExactly("Programs are missing that every command needs: setsid, sha256sum. Install them.");
+                .containsExactly(blocks("n1", HostCode.TOOLS_MISSING, List.of("setsid", "sha256sum")));
     }
 
     @Test
     void aPsThatKnowsNoSessionsIsNamedWithItsRemedy() {
         assertThat(lacks(host().program("ps", "echo 'ps: bad -o argument sid' >&2; exit 1")))
-                .containsExactly(
-                        "Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install procps, or put it first in PATH.");
+                .containsExactly(blocks("n1", HostCode.UNSUITABLE_PS));
     }
 
     @Test
     void aHomeDirectoryWithoutRoomIsNamedInTheWordsOfTheHost() {
         assertThat(lacks(host().program("dd", "echo 'No space left on device' >&2; exit 1")))
-                .containsExactly(
-                        "Nothing can be written into .quiesce in the home directory of the login, where commands keep their state: No space left on device. Make room there, or mount it writable.");
+                .containsExactly(blocks("n1", HostCode.STATE_NOT_WRITABLE, "No space left on device"));
     }
 }

@@ -191,9 +191,8 @@ class OwnControllersTest {
         rack.serves.put("m2", false);
 
         assertThat(notToCut(E1).get(E1))
-                .startsWith(
-                        "its power is not cut from here. m1 answers, and the controller at https://bmc-m1 says that it"
-                                + " is off.");
+                .startsWith("its power is not cut from here. ")
+                .endsWith(BmcCode.CONTRADICTED.text("m1", "https://bmc-m1", "m2"));
     }
 
     @Test
@@ -277,13 +276,9 @@ class OwnControllersTest {
         rack.serves.put("e1", false);
 
         assertThat(own.beforeRestart(CLUSTER, rack))
-                .containsExactly(
-                        Finding.informs(
-                                CLUSTER,
-                                "Nothing proves yet that the controllers of e1 are their own. A person has to cut the power there. Proved: m1, m2."));
+                .containsExactly(Finding.informs(CLUSTER, BmcCode.UNPROVED, List.of("e1"), List.of("m1", "m2")));
         rack.serves.put("e1", true);
-        assertThat(own.beforeRestart(CLUSTER, rack))
-                .containsExactly(Finding.informs(CLUSTER, "Every controller is proved to be that of its node."));
+        assertThat(own.beforeRestart(CLUSTER, rack)).containsExactly(Finding.informs(CLUSTER, BmcCode.ALL_PROVED));
         assertThat(own.beforeShutdown(CLUSTER, rack)).isEmpty();
     }
 
@@ -300,9 +295,6 @@ class OwnControllersTest {
                 .hasSize(2);
         rack.serves.put("e1", false);
         assertThat(own.beforeShutdown(CLUSTER, rack))
-                .contains(Finding.blocks(
-                        "m1",
-                        "m1 answers, and the controller at https://bmc-m1 says that it is off. So this is the"
-                                + " controller of e1. Correct the inventory."));
+                .contains(Finding.blocks("m1", BmcCode.CONTRADICTED, "m1", "https://bmc-m1", "e1"));
     }
 }

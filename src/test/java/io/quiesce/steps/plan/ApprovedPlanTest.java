@@ -8,6 +8,7 @@ import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.SampleCode;
 import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.approval.PlanRow;
 import io.quiesce.runbooks.approval.PlanView;
@@ -41,7 +42,7 @@ class ApprovedPlanTest {
 
     @Test
     void returnsThePlanOnlyWithTheApprovedHash() {
-        StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", "It is down.")));
+        StopPlan plan = new StopPlan("web", List.of(Finding.blocks("e1", SampleCode.TEXT, "It is down.")));
 
         planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");
@@ -62,8 +63,9 @@ class ApprovedPlanTest {
     @Test
     void tellsWhatAnEditorHasAddedBesideTheStepsOfItsStack() {
         drawn = new DrawnPlan(
-                List.of(row("tell ‹who, from 'Look'›", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
-        StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", "It is up.")));
+                List.of(row("tell ‹who, from 'Look'›", "Approve plan")),
+                List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
+        StopPlan plan = new StopPlan("web", List.of(Finding.informs("e1", SampleCode.TEXT, "It is up.")));
 
         ShownPlan shown = approved.keep(
                 RUN, plan, LOOK, view("stop web", new PlanRow(1, "e1", null, "stop web", StepKind.change, null)));
@@ -78,7 +80,8 @@ class ApprovedPlanTest {
 
     @Test
     void theApprovalCoversWhatAnEditorHasAdded() {
-        drawn = new DrawnPlan(List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", "No value.")));
+        drawn = new DrawnPlan(
+                List.of(row("tell one", "Approve plan")), List.of(Finding.blocks("Ask", SampleCode.TEXT, "No value.")));
         StopPlan plan = new StopPlan("web", List.of());
         planHash = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
         plans.approve(RUN, "olga");

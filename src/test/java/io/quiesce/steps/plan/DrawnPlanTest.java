@@ -11,6 +11,7 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.support.LeaveOut;
@@ -95,10 +96,9 @@ class DrawnPlanTest {
                         .findings())
                 .hasSize(2)
                 .allMatch(finding -> finding.severity() == FindingSeverity.BLOCKS)
-                .extracting(Finding::text)
                 .satisfiesExactly(
-                        text -> assertThat(text).contains("'stop {{pools}}', and there is no value for 'pools'"),
-                        text -> assertThat(text).contains("no node 'mon'"));
+                        finding -> assertRefusal(finding, DiagramCode.INVALID_COMMAND, "'stop {{pools}}'", "'pools'"),
+                        finding -> assertRefusal(finding, DiagramCode.INVALID_NODES, "no node 'mon'"));
     }
 
     @Test
@@ -108,7 +108,7 @@ class DrawnPlanTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).isEqualTo(FindingSeverity.BLOCKS);
-                    assertThat(finding.text()).contains("'disks' has 2 values and is only a part of an argument");
+                    assertRefusal(finding, DiagramCode.INVALID_COMMAND, "'disks' has 2 values");
                 });
     }
 
@@ -253,5 +253,10 @@ class DrawnPlanTest {
     private static WholePlan whole(DrawnAct... acts) {
         return new WholePlan(
                 new SurveyedDiagram("test-ovs", false, List.of()), plan(acts).rows());
+    }
+
+    private static void assertRefusal(Finding finding, DiagramCode code, String... named) {
+        assertThat(finding.code()).isEqualTo(code.id());
+        assertThat(finding.values().get("reason")).singleElement().asString().contains(named);
     }
 }

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.SampleCode;
 import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.steps.hosts.HostCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +19,7 @@ class PlanChangesTest {
     private static final PlannedAct STOP = new PlannedAct("e1", "stop the virtual machine web");
     private static final PlannedAct OFF = new PlannedAct("e1", "power off");
     private static final Finding CLOCK =
-            needsConsent("e1", "The clock is off by 6 s.").ofKind("clock");
+            needsConsent("e1", HostCode.CLOCK_SKEW, 6).ofKind("clock");
 
     private record Plan(String hash, List<PlannedAct> acts, List<Finding> findings) implements Surveyed {
         @Override
@@ -59,15 +61,16 @@ class PlanChangesTest {
     @Test
     void aFindingThatNobodyAgreedToIsAChange() {
         assertThat(between(finding(), finding(CLOCK)))
-                .containsExactly(new PlanChange("new finding", "e1", "The clock is off by 6 s."));
-        assertThat(between(finding(), finding(blocks("e1", "It is silent.")))).hasSize(1);
+                .containsExactly(new PlanChange("new finding", "e1", CLOCK.text()));
+        assertThat(between(finding(), finding(blocks("e1", SampleCode.TEXT, "It is silent."))))
+                .hasSize(1);
     }
 
     @Test
     void theSameFindingOnAnotherNodeIsAnother() {
         assertThat(between(
                         finding(CLOCK),
-                        finding(needsConsent("e2", "The clock is off by 6 s.").ofKind("clock"))))
+                        finding(needsConsent("e2", HostCode.CLOCK_SKEW, 6).ofKind("clock"))))
                 .hasSize(1);
     }
 
@@ -75,19 +78,21 @@ class PlanChangesTest {
     void anAmountThatChangesByItselfIsNoChange() {
         assertThat(between(
                         finding(CLOCK),
-                        finding(needsConsent("e1", "The clock is off by 7 s.").ofKind("clock"))))
+                        finding(needsConsent("e1", HostCode.CLOCK_SKEW, 7).ofKind("clock"))))
                 .isEmpty();
     }
 
     @Test
     void oneFindingInPlaceOfAnotherIsAChange() {
-        assertThat(between(finding(CLOCK), finding(needsConsent("e1", "It serves a vPool that is not known."))))
+        assertThat(between(
+                        finding(CLOCK),
+                        finding(needsConsent("e1", SampleCode.TEXT, "It serves a vPool that is not known."))))
                 .hasSize(1);
     }
 
     @Test
     void aGraverFindingIsAChangeAndAMilderOneIsNot() {
-        Finding graver = blocks("e1", "The clock is off by 6 s.").ofKind("clock");
+        Finding graver = blocks("e1", HostCode.CLOCK_SKEW, 6).ofKind("clock");
 
         assertThat(between(finding(CLOCK), finding(graver))).hasSize(1);
         assertThat(between(finding(graver), finding(CLOCK))).isEmpty();
@@ -95,13 +100,15 @@ class PlanChangesTest {
 
     @Test
     void aNewFindingThatOnlyInformsIsNoChange() {
-        assertThat(between(finding(), finding(informs("e1", "3 volumes are owned here."))))
+        assertThat(between(finding(), finding(informs("e1", SampleCode.TEXT, "3 volumes are owned here."))))
                 .isEmpty();
     }
 
     @Test
     void aFindingThatNowNeedsConsentIsAChange() {
-        assertThat(between(finding(informs("e1", "It is silent.")), finding(needsConsent("e1", "It is silent."))))
+        assertThat(between(
+                        finding(informs("e1", SampleCode.TEXT, "It is silent.")),
+                        finding(needsConsent("e1", SampleCode.TEXT, "It is silent."))))
                 .hasSize(1);
     }
 

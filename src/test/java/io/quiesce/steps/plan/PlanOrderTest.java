@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.steps.Drawing;
@@ -191,7 +192,8 @@ class PlanOrderTest {
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.severity()).isEqualTo(FindingSeverity.BLOCKS);
-                    assertThat(finding.text()).contains("more than 5000 steps");
+                    assertThat(finding.code()).isEqualTo(DiagramCode.TOO_MANY_STEPS.id());
+                    assertThat(finding.values().get("maximum")).containsExactly("5000");
                 });
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.plan.Finding.informs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -7,8 +8,8 @@ import io.quiesce.Stacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.steps.Drawing;
@@ -195,11 +196,13 @@ class ShippedDifferencesTest {
 
         assertThat(plan.marked()).isEmpty();
         assertThat(plan.findings())
-                .extracting(Finding::severity, Finding::subject, Finding::text)
-                .containsExactly(tuple(
-                        FindingSeverity.INFORMS,
+                .containsExactly(informs(
                         "ceph-release-host",
-                        "This diagram differs from the shipped one. Changed: 'Resolve failure'."));
+                        DiagramCode.DIFFERS_FROM_SHIPPED,
+                        List.of(),
+                        List.of("Resolve failure"),
+                        List.of(),
+                        List.of()));
     }
 
     @Test

@@ -55,10 +55,18 @@ class LeaveOutTest {
         Finding withoutBmc = LeaveOut.ofNode("n1", new Sighting(closed, Optional.empty()));
         Finding hanging = LeaveOut.ofNode("n1", new Sighting(closed, Optional.of(new PowerState.On())));
 
-        assertThat(up.text()).contains("stays as it is");
-        assertThat(off.text()).contains("it is off").doesNotContain("stays as it is");
-        assertThat(withoutBmc.text()).contains("may be off").doesNotContain("stays as it is");
-        assertThat(hanging.text()).contains("its power is still on").doesNotContain("off");
+        assertThat(List.of(up, off, withoutBmc, hanging))
+                .extracting(Finding::code)
+                .containsExactly(
+                        LeaveOutCode.NODE_UP.id(),
+                        LeaveOutCode.NODE_OFF.id(),
+                        LeaveOutCode.NODE_MAY_BE_OFF.id(),
+                        LeaveOutCode.NODE_SILENT.id());
+        assertThat(hanging.values().get("state"))
+                .singleElement()
+                .asString()
+                .contains("its power is still on")
+                .doesNotContain("off");
         assertThat(List.of(off, withoutBmc, hanging))
                 .as("findings that need another approval")
                 .noneMatch(up::covers);

@@ -7,6 +7,7 @@ import io.quiesce.Runs;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.ToldSteps;
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.MachineLocks;
@@ -159,7 +160,13 @@ class MachineLockIT {
 
         assertThat(blocking(first)).isEmpty();
         assertThat(blocking(second))
-                .allSatisfy(finding -> assertThat(finding.text()).contains(PLAIN, first))
+                .allSatisfy(finding -> {
+                    assertThat(finding.code()).isEqualTo(IdentityCode.LOCKED_BY_OTHER_RUN.id());
+                    assertThat(finding.values().get("holder"))
+                            .singleElement()
+                            .asString()
+                            .contains(PLAIN, first);
+                })
                 .extracting(Finding::subject)
                 .containsExactly("n1", "n2");
         assertThat(locks.take(first, List.of(seen("p3", "db-3", "id-3"))))

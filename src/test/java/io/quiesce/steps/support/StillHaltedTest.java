@@ -1,8 +1,8 @@
 package io.quiesce.steps.support;
 
+import static io.quiesce.plan.Finding.informs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.plan.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,10 +40,9 @@ class StillHaltedTest {
 
         assertThat(moved).isEqualTo(new StillHalted(List.of(ON_N2, WEB), List.of(ON_N1)));
         assertThat(moved.findings("Start"))
-                .extracting(Finding::text)
-                .satisfiesExactly(
-                        text -> assertThat(text).startsWith("Earlier runs have halted db on n2, web on n1."),
-                        text -> assertThat(text).startsWith("The step does not start db on n1"));
+                .containsExactly(
+                        informs("Start", ApplicationCode.STILL_HALTED, List.of("db on n2", "web on n1")),
+                        informs("Start", ApplicationCode.HALTED_ELSEWHERE_LATER, "db on n1"));
         assertThat(StillHalted.of(List.of(started(ON_N2), halted(ON_N2), halted(ON_N1))))
                 .as("once it runs again")
                 .isEqualTo(new StillHalted(List.of(), List.of()));

@@ -16,6 +16,7 @@ import io.quiesce.vxvm.cluster.Actor;
 import io.quiesce.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.vxvm.cluster.MembershipState;
 import io.quiesce.vxvm.vcs.ResourceTrouble;
+import io.quiesce.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -33,13 +34,9 @@ class JoinFindingsTest extends VxvmFindingAssertions {
     void saysOfAHealthyClusterWhatIsGoingToHappen() {
         assertThat(findings())
                 .containsExactly(
-                        informs(
-                                "vx",
-                                "While the node joins, no node can use the shared disks. That usually takes seconds."),
-                        informs(
-                                "vx2",
-                                "The node is out of the cluster. The last reason that it keeps is 'user initiated stop'."),
-                        informs("vx2", "VCS controls CVM here: it is asked to bring its group online."));
+                        informs("vx", JoinCode.DISKS_PAUSE),
+                        informs("vx2", JoinCode.LAST_REASON, "user initiated stop"),
+                        informs("vx2", JoinCode.BY_VCS));
     }
 
     @Test
@@ -47,7 +44,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.bare();
 
         assertThat(graver()).isEmpty();
-        assertInforms("vx2", "No cluster monitor controls CVM here: vxclustadm startnode is called itself.");
+        assertInforms("vx2", JoinCode.WITHOUT_MONITOR);
     }
 
     @Test
@@ -56,8 +53,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.node("vx2").vcsAnswers = false;
 
         assertThat(graver()).isEmpty();
-        assertInforms(
-                "vx2", "VCS does not run here: it is started first, and brings online what its AutoStartLists name.");
+        assertInforms("vx2", JoinCode.VCS_STARTS_FIRST);
     }
 
     @Test
@@ -69,20 +65,14 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .containsExactly(
-                        blocks("cvm", "The group may not run on vx2.lab: it is not in its list of systems."),
-                        blocks(
-                                "vx2",
-                                "VCS is installed and does not answer, or does not control CVM: it is not clear who may let the"
-                                        + " node join."));
+                        blocks("cvm", JoinCode.NOT_IN_SYSTEM_LIST, "vx2.lab"), blocks("vx2", JoinCode.ACTOR_UNCLEAR));
     }
 
     @Test
     void blocksUnderServiceguard() {
         cvm.bare().nodes.values().forEach(node -> node.actor = Actor.SERVICEGUARD);
 
-        assertOnlyBlocks(
-                "vx2",
-                "Serviceguard controls CVM here: it starts the node itself, and nobody may act behind its back.");
+        assertOnlyBlocks("vx2", JoinCode.SERVICEGUARD);
     }
 
     @Test
@@ -90,71 +80,62 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.node("vx2").actor = Actor.NONE;
         cvm.node("vx2").vcsAnswers = false;
 
-        assertOnlyBlocks(
-                "vx2",
-                "No cluster monitor is seen here, but one is on the members: it is not clear who may let the"
-                        + " node join.");
+        assertOnlyBlocks("vx2", JoinCode.MONITOR_ONLY_ON_MEMBERS);
     }
 
     @Test
     void blocksWhenTheNodeCannotBeSeen() {
         cvm.silent.add("vx2");
 
-        assertOnlyBlocks("vx2", "The node could not be looked at: nothing was sent: no route.");
+        assertOnlyBlocks("vx2", CvmCode.NODE_IS_SILENT, "nothing was sent: no route");
     }
 
     @Test
     void blocksWhenTheInventoryDoesNotHaveIt() {
         assertThat(JoinFindings.of(cvm.cluster(), "vx9", cvm.all(), false))
-                .contains(blocks("vx9", "The inventory has no such node in this cluster."));
+                .contains(blocks("vx9", CvmCode.NOT_IN_INVENTORY));
     }
 
     @Test
     void blocksWhenItIsAMemberAlready() {
         cvm = Cvm.ofFour();
 
-        assertOnlyBlocks("vx2", "The node is a member already.");
+        assertOnlyBlocks("vx2", JoinCode.MEMBER_ALREADY);
     }
 
     @Test
     void blocksWhileItIsJoiningAlready() {
         cvm.node("vx2").state = MembershipState.JOINING;
 
-        assertOnlyBlocks("vx2", "The node is joining just now.");
+        assertOnlyBlocks("vx2", CvmCode.IN_TRANSITION, "joining");
     }
 
     @Test
     void blocksWhenItsVxconfigdIsDisabled() {
         cvm.node("vx2").configdIsDisabled();
 
-        assertOnlyBlocks(
-                "vx2",
-                "vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be seen.");
+        assertOnlyBlocks("vx2", CvmCode.CONFIGD_DISABLED);
     }
 
     @Test
     void blocksWhileANodeIsFencedOut() {
         cvm.node("vx2").fencing = true;
 
-        assertOnlyBlocks("vx", "The cluster is not quiet: a node is being fenced out.");
+        assertOnlyBlocks("vx", CvmCode.NOT_QUIET, "a node is being fenced out");
     }
 
     @Test
     void blocksWhileAnotherReconfigurationIsUnderWay() {
         cvm.node("vx1").joiners = Set.of(3);
 
-        assertOnlyBlocks("vx", "The cluster is not quiet: vx4.lab is joining.");
+        assertOnlyBlocks("vx", CvmCode.NOT_QUIET, "vx4.lab is joining");
     }
 
     @Test
     void blocksWhenTheMembersDisagree() {
         cvm.forget(cvm.node("vx3"), "vx4");
 
-        assertThat(graver())
-                .singleElement()
-                .extracting(Finding::text)
-                .asString()
-                .startsWith("The members disagree");
+        assertThat(graver()).singleElement().extracting(Finding::code).isEqualTo(CvmCode.DIFFERENT_MEMBERS.id());
     }
 
     @Test
@@ -162,24 +143,21 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm = Cvm.ofFour();
         cvm.node("vx2").isOut("recovery in progress");
 
-        assertOnlyBlocks("vx2", "The node says that it is out of the cluster; vx1 counts it as a member.");
+        assertOnlyBlocks("vx2", CvmCode.OUTSIDER_IS_COUNTED, "out of the cluster", "vx1");
     }
 
     @Test
     void blocksWhenCfsclusterSaysThatCvmRunsOnItAlready() {
         cvm.node("vx1").cvmByCfs.put("vx2", true);
 
-        assertOnlyBlocks("vx2", "vx1 does not count the node as a member; cfscluster there says that CVM runs on it.");
+        assertOnlyBlocks("vx2", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
     }
 
     @Test
     void blocksWhenThereIsNobodyToJoin() {
         cvm.left("vx1").left("vx3").left("vx4");
 
-        assertOnlyBlocks(
-                "vx",
-                "No member was seen: the node would start a cluster of its own, beside one that nobody sees"
-                        + " perhaps.");
+        assertOnlyBlocks("vx", JoinCode.NO_MEMBER);
     }
 
     @Test
@@ -187,10 +165,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
         cvm.silent.add("vx3");
 
         assertThat(graver())
-                .containsExactly(needsConsent(
-                                "vx3",
-                                "The member could not be looked at: nothing was sent: no route. Whether the cluster is quiet"
-                                        + " cannot be seen without it.")
+                .containsExactly(needsConsent("vx3", CvmCode.MEMBER_IS_SILENT, "nothing was sent: no route")
                         .ofKind("silent"));
     }
 
@@ -210,13 +185,9 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .containsExactly(
-                        needsConsent(
-                                        "dg1/vol1",
-                                        "The volume is SYNC: the join is refused until its recovery maps are merged, and waits.")
+                        needsConsent("dg1/vol1", CvmCode.RECOVERY_DELAYS_JOIN, List.of("SYNC"))
                                 .ofKind("recovery"),
-                        needsConsent(
-                                        "vx1",
-                                        "A volume task runs: RDWRBACK 58% (vol1). The join may have to wait for it.")
+                        needsConsent("vx1", CvmCode.TASK_DELAYS_JOIN, "RDWRBACK 58% (vol1)")
                                 .ofKind("task 198"));
     }
 
@@ -227,12 +198,7 @@ class JoinFindingsTest extends VxvmFindingAssertions {
 
         assertThat(graver())
                 .containsExactly(
-                        blocks(
-                                "cvm",
-                                "The group has to come online and is frozen. Ask who froze it, and let it be unfrozen first."),
-                        blocks(
-                                "cvm_clus",
-                                "VCS has given up on this resource on vx3.lab (ADMIN_WAIT): it refuses requests until a person"
-                                        + " has cleared that."));
+                        blocks("cvm", JoinCode.CVM_FROZEN),
+                        blocks("cvm_clus", VcsCode.GIVEN_UP, "vx3.lab", "ADMIN_WAIT"));
     }
 }

@@ -23,6 +23,7 @@ import io.quiesce.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.vxvm.cluster.MappedNode;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.cluster.MembershipState;
+import io.quiesce.vxvm.vcs.VcsCode;
 import io.quiesce.vxvm.volumes.DiskGroup;
 import io.quiesce.vxvm.volumes.VolumeLog;
 import java.util.List;
@@ -50,21 +51,17 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     void saysOfAHealthyClusterWhatIsGoingToHappen() {
         assertThat(findings())
                 .containsExactly(
-                        informs("app_sg", "The group is switched to vx1.lab."),
-                        informs("dg1/vol1", "The volume is open: mount /data."),
-                        informs(
-                                "mnt_sg",
-                                "The group is taken offline here and goes on running on vx1.lab, vx3.lab, vx4.lab."),
-                        informs("vx2", "VCS controls CVM here: it is asked to take the group cvm offline."));
+                        informs("app_sg", VcsCode.SWITCHED_TO, "vx1.lab"),
+                        informs("dg1/vol1", OpenVolumeCode.HELD_BY, "mount /data"),
+                        informs("mnt_sg", VcsCode.KEEPS_RUNNING_ON, List.of("vx1.lab", "vx3.lab", "vx4.lab")),
+                        informs("vx2", LeaveCode.BY_VCS, "cvm"));
     }
 
     @Test
     void saysOfABareClusterThatTheProgramItselfIsCalled() {
         cvm.bare();
 
-        assertThat(findings())
-                .containsExactly(
-                        informs("vx2", "No cluster monitor controls CVM here: vxclustadm stopnode is called itself."));
+        assertThat(findings()).containsExactly(informs("vx2", LeaveCode.WITHOUT_MONITOR));
     }
 
     @Test
@@ -83,7 +80,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         cvm.applications.add(new Application("reporting", "x", "x", "x"));
         cvm.running = Set.of("reporting");
 
-        assertInforms("vx2", "The application reporting runs here and is halted.");
+        assertInforms("vx2", LeaveCode.APPLICATION_IS_HALTED, "reporting");
     }
 
     @Nested
@@ -93,7 +90,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenItCannotBeSeen() {
             cvm.silent.add("vx2");
 
-            assertOnlyBlocks("vx2", "The node could not be looked at: nothing was sent: no route.");
+            assertOnlyBlocks("vx2", CvmCode.NODE_IS_SILENT, "nothing was sent: no route");
         }
 
         @Test
@@ -101,14 +98,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             Cvm onlyVx1 = new Cvm(1);
 
             assertThat(LeaveFindings.of(onlyVx1.cluster(), cvm.survey(), cvm.plan()))
-                    .contains(blocks("vx2", "The inventory has no such node in this cluster."));
+                    .contains(blocks("vx2", CvmCode.NOT_IN_INVENTORY));
         }
 
         @Test
         void blocksASecondLeaveOfANodeThatIsOut() {
             cvm.left("vx2");
 
-            assertOnlyBlocks("vx2", "The node is out of the cluster: there is nothing that it could leave.");
+            assertOnlyBlocks("vx2", LeaveCode.NOT_A_MEMBER, "out of the cluster");
         }
 
         @Test
@@ -116,7 +113,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx1").leavers = Set.of(1);
             cvm.node("vx2").leavers = Set.of(1);
 
-            assertBlocks("vx2", "The node is leaving the cluster already.");
+            assertBlocks("vx2", CvmCode.LEAVING_ALREADY);
         }
 
         @Test
@@ -124,17 +121,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx2").configdIsDisabled();
             cvm.groupsRead = 0;
 
-            assertBlocks(
-                    "vx2",
-                    "vxconfigd is disabled here: what it would say of disk groups, volumes and tasks cannot be"
-                            + " seen.");
+            assertBlocks("vx2", CvmCode.CONFIGD_DISABLED);
         }
 
         @Test
         void blocksWhenItsRoleIsNotSettled() {
             cvm.node("vx2").says(CvmRole.NOT_SET);
 
-            assertOnlyBlocks("vx2", "nodestate says that the node is a member, vxdctl that its role is not settled.");
+            assertOnlyBlocks("vx2", CvmCode.ROLE_NOT_SETTLED);
         }
 
         @Test
@@ -142,28 +136,24 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx2").groups = List.of(new DiskGroup("dg1", false, true));
             cvm.node("vx3").groups = List.of(new DiskGroup("dg1", false, true));
 
-            String text = "Shared disk groups are disabled here, so vxconfigd has lost its master: dg1.";
-            assertThat(graver()).containsExactly(blocks("vx2", text), needsConsent("vx3", text));
+            assertThat(graver())
+                    .containsExactly(
+                            blocks("vx2", CvmCode.GROUPS_DISABLED, "dg1"),
+                            needsConsent("vx3", CvmCode.GROUPS_DISABLED, "dg1"));
         }
 
         @Test
         void blocksWhenItIsTheLastMember() {
             cvm.left("vx1").left("vx3").left("vx4");
 
-            assertBlocks(
-                    "vx2",
-                    "The node is the last member: nobody would be left to confirm that it left cleanly, and"
-                            + " shared volumes could be used nowhere.");
+            assertBlocks("vx2", LeaveCode.LAST_MEMBER);
         }
 
         @Test
         void asksWhenOneMemberIsLeftAfterwards() {
             cvm = new Cvm(2);
 
-            assertOnlyAsks(
-                    "vx2",
-                    "One member is left afterwards: nobody but that one can confirm that the node has left"
-                            + " cleanly, and if it fails the shared volumes can be used nowhere.");
+            assertOnlyAsks("vx2", LeaveCode.ONE_SURVIVOR);
         }
     }
 
@@ -174,10 +164,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksUnderServiceguard() {
             cvm.bare().nodes.values().forEach(node -> node.actor = Actor.SERVICEGUARD);
 
-            assertOnlyBlocks(
-                    "vx2",
-                    "Serviceguard controls CVM here: it halts the node itself, and nobody may act behind its"
-                            + " back.");
+            assertOnlyBlocks("vx2", LeaveCode.SERVICEGUARD);
         }
 
         @Test
@@ -185,20 +172,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx2").actor = Actor.UNCLEAR;
             cvm.node("vx2").vcsAnswers = false;
 
-            assertBlocks(
-                    "vx2",
-                    "VCS is installed and does not answer, or does not control CVM: it is not clear who may"
-                            + " take the node out of the cluster.");
+            assertBlocks("vx2", LeaveCode.ACTOR_UNCLEAR);
         }
 
         @Test
         void blocksWhenOnlyAnotherMemberHasAMonitor() {
             cvm.bare().node("vx3").actor = Actor.VCS;
 
-            assertOnlyBlocks(
-                    "vx2",
-                    "No cluster monitor is seen here, but one is on vx3: it is not clear who may take the node"
-                            + " out of the cluster.");
+            assertOnlyBlocks("vx2", LeaveCode.MONITOR_ONLY_ON, "vx3");
         }
     }
 
@@ -209,10 +190,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenOneCannotBeSeen() {
             cvm.silent.add("vx3");
 
-            assertOnlyBlocks(
-                    "vx3",
-                    "The member could not be looked at: nothing was sent: no route. Whether the cluster is"
-                            + " quiet cannot be seen without it.");
+            assertOnlyBlocks("vx3", CvmCode.MEMBER_IS_SILENT, "nothing was sent: no route");
         }
 
         @Test
@@ -220,8 +198,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.left("vx3").silent.add("vx3");
 
             assertThat(graver()).isEmpty();
-            assertInforms(
-                    "vx3", "The node does not answer (nothing was sent: no route), and no member counts it as one.");
+            assertInforms("vx3", CvmCode.OUTSIDER_IS_SILENT, "nothing was sent: no route");
         }
 
         @Test
@@ -231,10 +208,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
                 node.ids.put("stranger", new MappedNode("stranger", 4, 5, "Joined: Slave"));
             });
 
-            assertOnlyBlocks(
-                    "vx",
-                    "vx1 counts stranger as a member, and no node of the inventory that was looked at is this"
-                            + " one.");
+            assertOnlyBlocks("vx", CvmCode.UNKNOWN_MEMBER, "vx1", "stranger");
         }
 
         @Test
@@ -246,9 +220,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.silent.add("vx3");
 
             assertThat(graver())
-                    .contains(blocks(
-                            "vx3", "The node could not be looked at: nothing was sent: no route. It may be a member."))
-                    .anySatisfy(finding -> assertThat(finding.text()).startsWith("vx1 counts db3 as a member"));
+                    .contains(blocks("vx3", CvmCode.POSSIBLE_MEMBER_IS_SILENT, "nothing was sent: no route"))
+                    .contains(blocks("vx", CvmCode.UNKNOWN_MEMBER, "vx1", "db3"));
         }
 
         @Test
@@ -257,9 +230,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertBlocks(
                     "vx",
-                    "The members disagree about who is one: vx1 counts vx1.lab, vx2.lab, vx3.lab; vx2 counts"
-                            + " vx1.lab, vx2.lab, vx3.lab, vx4.lab; vx3 counts vx1.lab, vx2.lab, vx3.lab,"
-                            + " vx4.lab; vx4 counts vx1.lab, vx2.lab, vx3.lab, vx4.lab.");
+                    CvmCode.DIFFERENT_MEMBERS,
+                    "vx1 counts vx1.lab, vx2.lab, vx3.lab; vx2 counts vx1.lab, vx2.lab, vx3.lab, vx4.lab; vx3 counts vx1.lab, vx2.lab, vx3.lab, vx4.lab; vx4 counts vx1.lab, vx2.lab, vx3.lab, vx4.lab");
         }
 
         @Test
@@ -268,8 +240,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertBlocks(
                     "vx",
-                    "The members disagree about who is one: vx1 counts a member that its node map does not"
-                            + " call joined (CVM id 3).");
+                    CvmCode.DIFFERENT_MEMBERS,
+                    "vx1 counts a member that its node map does not call joined (CVM id 3)");
         }
 
         @Test
@@ -278,8 +250,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertOnlyBlocks(
                     "vx",
-                    "The members name different masters: vx1 names vx1.lab; vx2 names vx1.lab; vx3 names"
-                            + " vx4.lab; vx4 names vx1.lab.");
+                    CvmCode.DIFFERENT_MASTERS,
+                    List.of("vx1 names vx1.lab", "vx2 names vx1.lab", "vx3 names vx4.lab", "vx4 names vx1.lab"));
         }
 
         @Test
@@ -287,17 +259,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             MappedNode entry = cvm.node("vx2").ids.remove(host("vx2"));
             cvm.node("vx2").ids.put("db2", new MappedNode("db2", entry.cvmId(), entry.monitorId(), entry.state()));
 
-            assertBlocks(
-                    "vx2",
-                    "The node calls itself vx2.lab, and its node map has db2 for its id 1: the others could not be"
-                            + " asked about it.");
+            assertBlocks("vx2", CvmCode.OTHER_NAME_IN_MAP, "vx2.lab", "db2", List.of(1));
         }
 
         @Test
         void blocksWhenOneSaysThatItIsOutAndIsCounted() {
             cvm.node("vx4").isOut("user initiated stop");
 
-            assertOnlyBlocks("vx4", "The node says that it is out of the cluster; vx1 counts it as a member.");
+            assertOnlyBlocks("vx4", CvmCode.OUTSIDER_IS_COUNTED, "out of the cluster", "vx1");
         }
 
         @Test
@@ -311,6 +280,15 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     @Nested
     class OfWhatCfsclusterSays {
 
+        private static final List<String> CODES = Stream.of(
+                        CvmCode.MEMBER_WITHOUT_CVM,
+                        CvmCode.OUTSIDER_WITH_CVM,
+                        CvmCode.OUT_BUT_CVM_RUNS,
+                        CvmCode.NO_CLUSTER_MANAGER,
+                        CvmCode.NOT_CONFIGURED)
+                .map(CvmCode::id)
+                .toList();
+
         @Test
         void blocksWhenCvmDoesNotRunOnANodeThatIsCounted() {
             cvm.node("vx1").cvmByCfs.put("vx3", false);
@@ -319,30 +297,22 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertThat(graver())
                     .containsExactly(
-                            blocks(
-                                    "vx2",
-                                    "vx4 counts the node as a member; cfscluster there says that CVM does not run on"
-                                            + " it."),
-                            blocks(
-                                    "vx3",
-                                    "vx1, vx4 count the node as a member; cfscluster there says that CVM does not run"
-                                            + " on it."));
+                            blocks("vx2", CvmCode.MEMBER_WITHOUT_CVM, List.of("vx4")),
+                            blocks("vx3", CvmCode.MEMBER_WITHOUT_CVM, List.of("vx1", "vx4")));
         }
 
         @Test
         void blocksWhenCvmRunsOnANodeThatIsNotCounted() {
             cvm.left("vx3").node("vx1").cvmByCfs.put("vx3", true);
 
-            assertOnlyBlocks(
-                    "vx3", "vx1 does not count the node as a member; cfscluster there says that CVM runs on it.");
+            assertOnlyBlocks("vx3", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
         }
 
         @Test
         void blocksWhenCvmRunsOnANodeThatSaysItIsOut() {
             cvm.left("vx3").node("vx3").cvmByCfs.put("vx3", true);
 
-            assertOnlyBlocks(
-                    "vx3", "The node says that it is out of the cluster; cfscluster on it says that CVM runs here.");
+            assertOnlyBlocks("vx3", CvmCode.OUT_BUT_CVM_RUNS);
         }
 
         @Test
@@ -350,9 +320,10 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx1").withoutManager.addAll(Set.of("vx2", "vx3"));
             cvm.left("vx4").node("vx1").withoutManager.add("vx4");
 
-            String text = "cfscluster on vx1 says that the cluster manager of this member does not run: VCS"
-                    + " can do nothing there.";
-            assertThat(graver()).containsExactly(blocks("vx2", text), needsConsent("vx3", text));
+            assertThat(graver())
+                    .containsExactly(
+                            blocks("vx2", CvmCode.NO_CLUSTER_MANAGER, "vx1"),
+                            needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, "vx1"));
         }
 
         @Test
@@ -363,10 +334,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             });
 
             assertThat(graver()).isEmpty();
-            assertInforms(
-                    "vx",
-                    "cfscluster on vx1, vx2, vx3, vx4 says that the cluster is not configured for data sharing"
-                            + " (V-35-41): it bears nothing out.");
+            assertInforms("vx", CvmCode.NOT_CONFIGURED, List.of("vx1", "vx2", "vx3", "vx4"));
         }
 
         @Test
@@ -376,7 +344,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
                 node.withoutManager.add("vx3");
             });
 
-            assertThat(findings()).extracting(Finding::text).noneMatch(text -> text.contains("cfscluster"));
+            assertThat(findings()).extracting(Finding::code).doesNotContainAnyElementsOf(CODES);
         }
 
         @Test
@@ -385,9 +353,9 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx1").cvmByCfs.put("vx3", false);
 
             assertThat(graver())
-                    .contains(blocks("vx", "The cluster is not quiet: vx3.lab is leaving."))
-                    .extracting(Finding::text)
-                    .noneMatch(text -> text.contains("cfscluster"));
+                    .contains(blocks("vx", CvmCode.NOT_QUIET, "vx3.lab is leaving"))
+                    .extracting(Finding::code)
+                    .doesNotContainAnyElementsOf(CODES);
         }
     }
 
@@ -395,7 +363,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
     class OfTheQuietOfTheCluster {
 
         private void assertNotQuiet(String what) {
-            assertBlocks("vx", "The cluster is not quiet: " + what + ".");
+            assertBlocks("vx", CvmCode.NOT_QUIET, what);
         }
 
         @Test
@@ -435,14 +403,11 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         }
 
         @ParameterizedTest
-        @CsvSource({
-            "JOINING, The node is joining just now.",
-            "ABORTING, The node is being thrown out (cluster aborting) just now."
-        })
-        void blocksWhileAnotherNodeIsOnItsWay(MembershipState state, String text) {
+        @CsvSource({"JOINING, joining", "ABORTING, being thrown out (cluster aborting)"})
+        void blocksWhileAnotherNodeIsOnItsWay(MembershipState state, String words) {
             cvm.left("vx3").node("vx3").state = state;
 
-            assertBlocks("vx3", text);
+            assertBlocks("vx3", CvmCode.IN_TRANSITION, words);
         }
 
         @Test
@@ -452,10 +417,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.later.put("vx3", read(cvm.node("vx3").membership()));
             cvm.node("vx3").sequence = before.sequence();
 
-            assertOnlyBlocks(
-                    "vx3",
-                    "The cluster is not quiet: a reconfiguration took place between two looks (0x9f9767, then"
-                            + " 0x9f9768).");
+            assertOnlyBlocks("vx3", LeaveCode.RECONFIGURED, "0x9f9767", "0x9f9768");
         }
 
         @Test
@@ -464,7 +426,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.later.put("vx3", read(cvm.node("vx3").membership()));
             cvm.node("vx3").joiners = Set.of();
 
-            assertOnlyBlocks("vx3", "The cluster is not quiet: a reconfiguration began between two looks.");
+            assertOnlyBlocks("vx3", LeaveCode.RECONFIGURATION_BEGAN);
         }
 
         @Test
@@ -474,8 +436,8 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertThat(graver())
                     .containsExactly(
-                            blocks("vx1", "The node was not looked at a second time: nobody knows if all is quiet."),
-                            blocks("vx2", "The node did not answer a second time: nothing was sent: no route."));
+                            blocks("vx1", LeaveCode.NO_SECOND_PROBE),
+                            blocks("vx2", LeaveCode.SECOND_PROBE_FAILED, "nothing was sent: no route"));
         }
     }
 
@@ -486,8 +448,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhileATaskRunsAnywhere() {
             cvm.node("vx4").tasks = List.of(resync(58.48, "VOLSTART vol1"));
 
-            assertOnlyBlocks(
-                    "vx4", "A volume task runs: RDWRBACK 58% (VOLSTART vol1). It would hold the leave up, or fail.");
+            assertOnlyBlocks("vx4", CvmCode.TASK_DELAYS_LEAVE, "RDWRBACK 58% (VOLSTART vol1)");
         }
 
         @Test
@@ -495,8 +456,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx4").volumes = List.of(ill("dg1/vol2", "SYNC"));
             cvm.node("vx3").volumes = List.of(ill("dg1/vol2", "NEEDSYNC"));
 
-            assertOnlyBlocks(
-                    "dg1/vol2", "The volume is being resynchronised (NEEDSYNC or SYNC): the leave would be held up.");
+            assertOnlyBlocks("dg1/vol2", CvmCode.RECOVERY_DELAYS_LEAVE, List.of("NEEDSYNC", "SYNC"));
         }
 
         @ParameterizedTest
@@ -504,10 +464,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void asksWhenAVolumeNeedsIt(String state) {
             cvm.node("vx4").volumes = List.of(ill("dg1/vol2", state));
 
-            assertOnlyAsks(
-                    "dg1/vol2",
-                    "The volume needs a resynchronisation already (" + state
-                            + "): what this leave may do to it cannot be told apart.");
+            assertOnlyAsks("dg1/vol2", CvmCode.NEEDS_RECOVERY_ALREADY, state);
         }
 
         @ParameterizedTest
@@ -515,8 +472,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void asksWhenAVolumeCannotBeUsed(String state) {
             cvm.node("vx4").volumes = List.of(volume("dg1/vol2", false, state, "ACTIVE", VolumeLog.NONE));
 
-            assertOnlyAsks(
-                    "dg1/vol2", "The volume is " + state + ": nobody can use it, and no leave or join mends that.");
+            assertOnlyAsks("dg1/vol2", CvmCode.VOLUME_UNUSABLE, state);
         }
     }
 
@@ -532,7 +488,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         @Test
         void saysWhoTakesItOver() {
             assertThat(graver()).isEmpty();
-            assertInforms("vx1", "The node is the master: it hands the role on to vx2 first.");
+            assertInforms("vx1", LeaveCode.HANDS_MASTER_TO, "vx2");
         }
 
         @Test
@@ -540,10 +496,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
             cvm.node("vx1").protocol = OptionalInt.of(90);
 
             assertThat(graver())
-                    .containsExactly(needsConsent(
-                                    "vx1",
-                                    "The node is the master and cannot hand the role on: the cluster runs at protocol 90, and"
-                                            + " that needs 100. CVM chooses another master while the node leaves.")
+                    .containsExactly(needsConsent("vx1", LeaveCode.PROTOCOL_TOO_OLD, 90, 100)
                             .ofKind(LeaveFindings.LEAVES_AS_MASTER));
         }
 
@@ -551,15 +504,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenNobodyCanTakeIt() {
             Stream.of("vx2", "vx3", "vx4").forEach(name -> cvm.node(name).configdIsDisabled());
 
-            assertBlocks(
-                    "vx1", "The node is the master, and no other member with an enabled vxconfigd can take the role.");
+            assertBlocks("vx1", LeaveCode.NO_SUCCESSOR);
         }
 
         @Test
         void blocksWhenTheNodeContradictsItself() {
             cvm.node("vx1").says(CvmRole.SLAVE);
 
-            assertOnlyBlocks("vx1", "nodestate and vxdctl contradict each other about whether the node is the master.");
+            assertOnlyBlocks("vx1", LeaveCode.MASTER_UNCLEAR);
         }
     }
 }

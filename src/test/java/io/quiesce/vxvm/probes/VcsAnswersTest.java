@@ -10,6 +10,7 @@ import io.quiesce.vxvm.Samples;
 import io.quiesce.vxvm.vcs.ResourceTrouble;
 import io.quiesce.vxvm.vcs.ServiceGroup;
 import io.quiesce.vxvm.vcs.Vcs;
+import io.quiesce.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,10 +90,7 @@ class VcsAnswersTest {
         assertThat(read().troubles())
                 .filteredOn(trouble -> trouble.resource().equals("ora_db"))
                 .extracting(ResourceTrouble::finding)
-                .containsExactly(
-                        Finding.needsConsent(
-                                "ora_db",
-                                "VCS says of this resource on serverA that it is OUT_TO_LUNCH. What that means is not known here."));
+                .containsExactly(Finding.needsConsent("ora_db", VcsCode.UNKNOWN_FLAG, "serverA", "OUT_TO_LUNCH"));
     }
 
     @Test

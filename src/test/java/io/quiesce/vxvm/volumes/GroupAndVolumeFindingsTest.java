@@ -15,7 +15,9 @@ import io.quiesce.vxvm.cluster.Fixtures.Cvm;
 import io.quiesce.vxvm.cluster.Fixtures.Group;
 import io.quiesce.vxvm.plan.LeaveFindings;
 import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.OpenVolumeCode;
 import io.quiesce.vxvm.vcs.ResourceTrouble;
+import io.quiesce.vxvm.vcs.VcsCode;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,10 +42,10 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @Test
         void blocksWhenItsEngineDoesNotRunHere() {
             cvm.systems.put(host("vx2"), "LEAVING");
-            assertOnlyBlocks("vx2", "VCS is LEAVING on this node, and takes no requests.");
+            assertOnlyBlocks("vx2", VcsCode.ENGINE_NOT_RUNNING, "LEAVING");
 
             cvm.systems.remove(host("vx2"));
-            assertOnlyBlocks("vx2", "VCS is unknown on this node, and takes no requests.");
+            assertOnlyBlocks("vx2", VcsCode.ENGINE_NOT_RUNNING, "unknown");
         }
 
         @ParameterizedTest
@@ -51,69 +53,51 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void blocksWhenItHasGivenUpOnAResource(String state) {
             cvm.troubles.add(new ResourceTrouble("mnt_res", host("vx3"), state));
 
-            assertOnlyBlocks(
-                    "mnt_res",
-                    "VCS has given up on this resource on vx3.lab (" + state
-                            + "): it refuses requests until a person has cleared that.");
+            assertOnlyBlocks("mnt_res", VcsCode.GIVEN_UP, "vx3.lab", state);
         }
 
         @ParameterizedTest
         @CsvSource({
-            "PromptLocal, 'asked by it, and a script hangs'",
-            "PromptAlways, 'asked by it, and a script hangs'",
-            "Disable, refused by it",
-            "DisableClusStop, refused by it"
+            "PromptLocal, ENGINE_SHUTDOWN_PROMPTS",
+            "PromptAlways, ENGINE_SHUTDOWN_PROMPTS",
+            "Disable, ENGINE_SHUTDOWN_REFUSES",
+            "DisableClusStop, ENGINE_SHUTDOWN_REFUSES"
         })
-        void explainsHowEngineShutdownAffectsALaterHastop(String value, String what) {
+        void explainsHowEngineShutdownAffectsALaterHastop(String value, VcsCode code) {
             cvm.engineShutdown = value;
 
             assertThat(graver()).isEmpty();
-            assertInforms(
-                    "vx",
-                    "EngineShutdown is " + value + ": this run never sends hastop, but whoever stops VCS later is "
-                            + what + ".");
+            assertInforms("vx", code, value);
         }
 
         @Test
         void asksWhenDiskGroupsWouldBeDeported() {
             cvm.deporting = List.of("vol_b", "vol_a");
 
-            assertOnlyAsks(
-                    "vx",
-                    "CVMDeportOnOffline is 1 for vol_a, vol_b: if no other node has a volume open, its disk"
-                            + " group is deported with the last mount, on all nodes.");
+            assertOnlyAsks("vx", VcsCode.DEPORTS_ON_OFFLINE, List.of("vol_a", "vol_b"));
         }
 
         @Test
         void blocksWhenTheGroupOfCvmIsFrozen() {
             cvm.groups.get("cvm").frozen = true;
 
-            assertOnlyBlocks(
-                    "cvm",
-                    "The group has to go offline and is frozen. Ask who froze it, and let it be unfrozen first.");
+            assertOnlyBlocks("cvm", VcsCode.CVM_FROZEN);
         }
 
         @Test
         void blocksWhenTheGroupOfCvmIsOnItsWay() {
             cvm.groups.get("cvm").on("vx2", "ONLINE", "STOPPING");
 
-            assertOnlyBlocks("cvm", "The group is going online or offline here already.");
+            assertOnlyBlocks("cvm", VcsCode.CVM_MOVING);
         }
 
         @Test
         void blocksWhenTheCvmGroupOfAMemberIsNotOnline() {
             cvm.groups.get("cvm").on("vx2", "OFFLINE");
-            assertOnlyBlocks(
-                    "cvm",
-                    "The node is a member, but VCS does not have this group online here (OFFLINE): taking it"
-                            + " offline would do nothing.");
+            assertOnlyBlocks("cvm", VcsCode.CVM_NOT_ONLINE, "OFFLINE");
 
             cvm.groups.get("cvm").on("vx2");
-            assertThat(graver())
-                    .singleElement()
-                    .extracting(Finding::text)
-                    .asString()
-                    .contains("(no state)");
+            assertOnlyBlocks("cvm", VcsCode.CVM_NOT_ONLINE, "no state");
         }
 
         @Test
@@ -121,11 +105,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.groups.get("mnt_sg").types("CVMVolDg").points();
             cvm.groups.get("cvm").types("CVMCluster", "CFSMount").points("/data", "/crs");
 
-            assertOnlyBlocks(
-                    "cvm",
-                    "The group is CVM and has mounted /data too, as for Oracle RAC: VCS would unmount by force as the"
-                            + " node leaves. Take these resources offline on this node one by one (hares -offline),"
-                            + " those that depend on them first, and start again.");
+            assertOnlyBlocks("cvm", VcsCode.CVM_HAS_MOUNTS, List.of("/data"));
         }
 
         /** As after a person has taken the mounts offline one by one. */
@@ -140,9 +120,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void asksWhereTheGroupOfCvmHoldsOtherResources() {
             cvm.groups.get("cvm").types("CVMCluster", "Netlsnr", "CSSD");
 
-            assertOnlyAsks(
-                    "cvm",
-                    "The group is CVM and holds other resources too (CSSD, Netlsnr): VCS stops them as the node leaves.");
+            assertOnlyAsks("cvm", VcsCode.CVM_HAS_PROGRAMS, List.of("CSSD", "Netlsnr"));
         }
     }
 
@@ -155,8 +133,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void blocksWhenOneIsFrozenThatHasToGo() {
             app.frozen = true;
 
-            assertOnlyBlocks(
-                    "app_sg", "The group runs here and is frozen. Ask who froze it, and let it be unfrozen first.");
+            assertOnlyBlocks("app_sg", VcsCode.FROZEN);
         }
 
         @Test
@@ -171,24 +148,21 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void blocksWhileOneIsOnItsWay() {
             app.on("vx2", "OFFLINE", "STARTING");
 
-            assertOnlyBlocks("app_sg", "The group is going online or offline here just now (OFFLINE|STARTING).");
+            assertOnlyBlocks("app_sg", VcsCode.MOVING, "OFFLINE|STARTING");
         }
 
         @Test
         void blocksWhenNobodyKnowsWhetherOneRuns() {
             app.on("vx2", "UNKNOWN");
 
-            assertOnlyBlocks("app_sg", "Whether the group runs here is not known (UNKNOWN).");
+            assertOnlyBlocks("app_sg", VcsCode.STATE_UNKNOWN, "UNKNOWN");
         }
 
         @Test
         void asksWhenAGroupHoldsBothProgramsAndMounts() {
             cvm.group("mix_sg").types("CFSMount", "CVMVolDg", "Application").points("/mix");
 
-            assertOnlyAsks(
-                    "mix_sg",
-                    "The group holds programs and mounts: VCS stops them and unmounts in one go, by force if"
-                            + " others still use what is mounted (they get I/O errors and may lose data).");
+            assertOnlyAsks("mix_sg", VcsCode.PROGRAMS_AND_MOUNTS);
         }
 
         @Test
@@ -196,9 +170,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.group("lock_sg").types("Application");
             cvm.groups.get("mnt_sg").requires("cvm", "lock_sg");
 
-            assertOnlyAsks(
-                    "lock_sg",
-                    "The group is halted only after the drain, for a group that mounts file systems requires" + " it.");
+            assertOnlyAsks("lock_sg", VcsCode.HALTED_AFTER_DRAIN);
         }
 
         @Test
@@ -214,10 +186,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             app.systems.clear();
             app.systems.add(host("vx2"));
 
-            assertOnlyAsks(
-                    "app_sg",
-                    "The group is taken offline here and runs nowhere then: no other member of its list can"
-                            + " take it over.");
+            assertOnlyAsks("app_sg", VcsCode.NOBODY_TAKES_OVER);
         }
 
         @Test
@@ -225,9 +194,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             LeavePlan plan = LeavePlan.of(cvm.cluster(), cvm.survey(), false);
 
             assertThat(LeaveFindings.of(cvm.cluster(), cvm.survey(), plan))
-                    .contains(informs(
-                            "app_sg",
-                            "The group is taken offline here as asked, and runs nowhere until it is brought online."))
+                    .contains(informs("app_sg", VcsCode.OFFLINE_AS_ASKED))
                     .allMatch(finding -> finding.severity() == FindingSeverity.INFORMS);
         }
     }
@@ -244,7 +211,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             heldBy(new Holder(HolderKind.MOUNT, "/data"), new Holder(HolderKind.MOUNT, "/more"));
 
             assertThat(graver()).isEmpty();
-            assertInforms("dg1/vol1", "The volume is open: mount /data, mount /more.");
+            assertInforms("dg1/vol1", OpenVolumeCode.HELD_BY, "mount /data, mount /more");
         }
 
         @Test
@@ -253,10 +220,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
             assertThat(graver())
                     .containsExactly(needsConsent(
-                                    "dg1/vol1",
-                                    "A program uses the volume: pid 4242 (vi, user root). The node does not leave before it"
-                                            + " has let go. The run stops only the service groups and applications of this"
-                                            + " plan: stop any other program yourself.")
+                                    "dg1/vol1", OpenVolumeCode.USED_BY_PROGRAMS, List.of("pid 4242 (vi, user root)"))
                             .ofKind("used by programs"));
         }
 
@@ -266,12 +230,13 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     .mapToObj(pid -> new Holder(HolderKind.PROCESS, "pid " + pid))
                     .toArray(Holder[]::new));
 
-            assertThat(graver())
-                    .singleElement()
-                    .extracting(Finding::text)
-                    .asString()
-                    .startsWith("300 programs use the volume: pid 1, pid 2, ")
-                    .contains("pid 299, pid 300. The node does not leave before they have let go.");
+            assertThat(graver()).singleElement().satisfies(finding -> {
+                assertThat(finding.code()).isEqualTo(OpenVolumeCode.USED_BY_PROGRAMS.id());
+                assertThat(finding.values().get("programs"))
+                        .hasSize(300)
+                        .startsWith("pid 1", "pid 2")
+                        .endsWith("pid 300");
+            });
         }
 
         /** Processes come and go. Consent to wait for the processes of a volume covers later ones too. */
@@ -286,9 +251,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void blocksWhenTheHolderIsNotKnown() {
-            Finding unknown = blocks(
-                    "dg1/vol1",
-                    "The volume is open and nobody was found who holds it: kernel opener unknown. Waiting does not close it.");
+            Finding unknown = blocks("dg1/vol1", OpenVolumeCode.KERNEL_OPENER);
 
             heldBy(new Holder(HolderKind.UNKNOWN, "nobody was found"));
             assertThat(graver()).containsExactly(unknown);
@@ -301,15 +264,15 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         @CsvSource(
                 delimiter = '|',
                 value = {
-                    "NFS_EXPORT | NFS export | unexport it while the run drains, or its file system cannot be unmounted.",
-                    "CHECKPOINT | checkpoint | unmount it while the run drains, or its file system cannot be unmounted.",
-                    "SWAP | swap | take it out of use (swapoff) while the run drains.",
-                    "LOOP | loop device | detach it (losetup -d) while the run drains."
+                    "NFS_EXPORT | NFS export | HELD_BY_EXPORT",
+                    "CHECKPOINT | checkpoint | HELD_BY_CHECKPOINT",
+                    "SWAP | swap | HELD_BY_SWAP",
+                    "LOOP | loop device | HELD_BY_LOOP_DEVICE"
                 })
-        void asksWhenAHolderMustBeReleasedByHand(HolderKind kind, String word, String what) {
+        void asksWhenAHolderMustBeReleasedByHand(HolderKind kind, String word, OpenVolumeCode code) {
             heldBy(new Holder(kind, "thing"));
 
-            assertOnlyAsks("dg1/vol1", "No run lets go of the " + word + " thing: " + what);
+            assertOnlyAsks("dg1/vol1", code, word + " thing");
         }
 
         @Test
@@ -318,15 +281,14 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.mounts.add(new ClusterMount("dg1/vol1", "/check", "monday", false, "", "", ""));
 
             assertThat(graver()).isEmpty();
-            assertInforms("vx2", "The checkpoint monday at /check is in no group of VCS: the run unmounts it.");
+            assertInforms("vx2", OpenVolumeCode.UNMOUNTED_BY_RUN, "/check", "monday");
         }
 
         @Test
         void blocksWhenTheyCannotBeRead() {
             cvm.openness = silent();
 
-            assertOnlyBlocks(
-                    "vx2", "Which shared volumes are open here could not be read: nothing was sent: no route.");
+            assertOnlyBlocks("vx2", OpenVolumeCode.UNREADABLE, "nothing was sent: no route");
         }
 
         @Test
@@ -335,7 +297,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.volumes.clear();
             cvm.mounts.clear();
 
-            assertOnlyBlocks("vx2", "0 of 1 shared disk groups were read volume by volume.");
+            assertOnlyBlocks("vx2", OpenVolumeCode.GROUPS_MISSING, 0, 1);
         }
     }
 
@@ -346,7 +308,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void saysWhichAreUnmountedByHand() {
             cvm.mounts.add(mounted("dg1/vol2", "/hand"));
 
-            assertInforms("vx2", "The file system at /hand is in no group of VCS: the run unmounts it.");
+            assertInforms("vx2", OpenVolumeCode.UNMOUNTED_BY_RUN, "/hand", "");
         }
 
         @Test
@@ -354,15 +316,14 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             cvm.mounts.add(new ClusterMount("dg1/vol2", "/hand", "", true, "key", "", ""));
 
             assertThat(graver()).isEmpty();
-            assertInforms("vx2", "The file system at /hand is locked; it is unlocked with its key.");
+            assertInforms("vx2", OpenVolumeCode.UNLOCKED, "/hand", "");
         }
 
         @Test
         void blocksWhenAKeyIsNotKnownOrCannotBeGiven() {
             cvm.mounts.add(new ClusterMount("dg1/vol2", "/hand", "", true, "a,force", "", ""));
 
-            assertOnlyBlocks(
-                    "vx2", "The file system at /hand is locked with a key that is not known or cannot be given.");
+            assertOnlyBlocks("vx2", OpenVolumeCode.UNUSABLE_KEY, "/hand", "");
         }
 
         @Test
@@ -378,17 +339,14 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
         void needsConsentToALockOfSomebodyElseOnAMountOfVcs() {
             cvm.mounts.set(0, new ClusterMount("dg1/vol1", "/data", "", true, "backup", "", ""));
 
-            assertOnlyAsks(
-                    "vx2",
-                    "The file system at /data is locked with a key that is not VCS's own: its group does not go"
-                            + " offline until somebody has unlocked it.");
+            assertOnlyAsks("vx2", OpenVolumeCode.FOREIGN_KEY, "/data", "");
         }
 
         @Test
         void saysWhoTakesAPrimaryOver() {
             cvm.mounts.set(0, new ClusterMount("dg1/vol1", "/data", "", false, "", host("vx2"), ""));
 
-            assertInforms("vx2", "The node is the primary of the file system at /data; vx1 takes that over.");
+            assertInforms("vx2", OpenVolumeCode.PRIMARY_MOVES, "/data", "vx1");
         }
 
         @Test
@@ -398,10 +356,7 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
             Stream.of("vx1", "vx3", "vx4")
                     .forEach(name -> cvm.groups.get("mnt_sg").on(name, "OFFLINE"));
 
-            assertInforms(
-                    "vx2",
-                    "The node is the primary of the file system at /data, which VCS has mounted nowhere else: nobody has"
-                            + " to take that over.");
+            assertInforms("vx2", OpenVolumeCode.PRIMARY_NOT_NEEDED, "/data");
         }
     }
 }

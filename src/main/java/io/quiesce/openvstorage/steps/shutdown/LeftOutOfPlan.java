@@ -1,8 +1,9 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.VPoolCode;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.Naming;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +13,6 @@ import java.util.TreeSet;
 
 /** States the consequences of leaving nodes or vPools out of a shutdown. Pure. */
 final class LeftOutOfPlan {
-
-    private static final String APPROVER = " An approver who did not start the run has to agree to this.";
 
     private LeftOutOfPlan() {}
 
@@ -43,11 +42,7 @@ final class LeftOutOfPlan {
                 .flatMap(pool -> pool.volumes().stream())
                 .distinct()
                 .count();
-        String text =
-                ("This vPool is left out: its %s %s not flushed, and the nodes go off all the same. What was written there last"
-                                + " is only on these nodes. If one of them does not come back, that data is lost.")
-                        .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are"));
-        return Finding.needsConsent(vpool, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED);
+        return Finding.needsConsent(vpool, VPoolCode.LEFT_OUT, volumes).ofKind(LeaveOut.NOT_FLUSHED);
     }
 
     private static Optional<Finding> costOfNode(ShutdownPlan whole, String node) {
@@ -61,15 +56,11 @@ final class LeftOutOfPlan {
         if (machines + volumes == 0) {
             return Optional.empty();
         }
-        String text = "%s there %s not stopped, and %s %s not flushed. They lose their storage when the masters go off."
-                .formatted(
-                        Naming.counted(machines, "virtual machine"),
-                        Naming.verb(machines, "is", "are"),
-                        Naming.counted(volumes, "volume"),
-                        Naming.verb(volumes, "is", "are"));
         return Optional.of(
                 volumes == 0
-                        ? Finding.needsConsent(node, text).ofKind("left out")
-                        : Finding.needsConsent(node, text + APPROVER).ofKind(LeaveOut.NOT_FLUSHED));
+                        ? Finding.needsConsent(node, ShutdownCode.VMS_LEFT_OUT, machines, volumes)
+                                .ofKind("left out")
+                        : Finding.needsConsent(node, ShutdownCode.VOLUMES_LEFT_OUT, machines, volumes)
+                                .ofKind(LeaveOut.NOT_FLUSHED));
     }
 }

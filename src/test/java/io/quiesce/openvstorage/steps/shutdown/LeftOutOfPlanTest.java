@@ -1,18 +1,21 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.plan.Finding.needsConsent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.basics.Json;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan.Unflushed;
+import io.quiesce.openvstorage.shutdown.VPoolCode;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.vms.MachineToStop;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.SampleCode;
 import io.quiesce.steps.support.LeaveOut;
 import java.time.Instant;
 import java.util.List;
@@ -55,11 +58,8 @@ class LeftOutOfPlanTest {
 
     @Test
     void leavingOutAVPoolNeedsConsent() {
-        assertThat(findings("vp2")).singleElement().satisfies(finding -> {
-            assertThat(finding.severity()).isEqualTo(FindingSeverity.NEEDS_CONSENT);
-            assertThat(finding.kind()).isEqualTo(LeaveOut.NOT_FLUSHED);
-            assertThat(finding.text()).contains("1 volume is not flushed", "lost");
-        });
+        assertThat(findings("vp2"))
+                .containsExactly(needsConsent("vp2", VPoolCode.LEFT_OUT, 1).ofKind(LeaveOut.NOT_FLUSHED));
     }
 
     @Test
@@ -70,12 +70,9 @@ class LeftOutOfPlanTest {
         assertThat(plan.extras()).isEmpty();
         assertThat(plan.pools()).extracting(PoolToFlush::node).containsExactly("m1");
         assertThat(plan.leftOut()).containsExactly("e1", "vp1/a", "vp1/b");
-        assertThat(findings("e1")).singleElement().satisfies(finding -> {
-            assertThat(finding.text())
-                    .startsWith("1 virtual machine there is not stopped, and 2 volumes are not flushed.")
-                    .endsWith("An approver who did not start the run has to agree to this.");
-            assertThat(finding.kind()).isEqualTo(LeaveOut.NOT_FLUSHED);
-        });
+        assertThat(findings("e1"))
+                .containsExactly(
+                        needsConsent("e1", ShutdownCode.VOLUMES_LEFT_OUT, 1, 2).ofKind(LeaveOut.NOT_FLUSHED));
     }
 
     /** Before the restart, people are told which volumes have unflushed writes. */
@@ -89,7 +86,10 @@ class LeftOutOfPlanTest {
     @Test
     void findingsOfALeftOutNodeDoNotBlock() {
         assertThat(WHOLE.without(Set.of("e2")).unknown()).isEmpty();
-        assertThat(findings("e2", Finding.blocks("e2", "It is silent."), Finding.blocks("m1", "It is odd.")))
+        assertThat(findings(
+                        "e2",
+                        Finding.blocks("e2", SampleCode.TEXT, "It is silent."),
+                        Finding.blocks("m1", SampleCode.TEXT, "It is odd.")))
                 .extracting(Finding::subject)
                 .containsExactly("m1");
     }

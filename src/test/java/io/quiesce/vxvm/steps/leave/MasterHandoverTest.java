@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Finding;
 import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.LeaveFindings;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.Leaving;
@@ -55,7 +56,8 @@ class MasterHandoverTest {
     /** Below cluster protocol 100 the role cannot be handed on. */
     @Test
     void aMasterLeavesWithoutASuccessorOnlyWithConsent() {
-        Finding consent = Finding.needsConsent("vx3", "Too old.").ofKind(LeaveFindings.LEAVES_AS_MASTER);
+        Finding consent =
+                Finding.needsConsent("vx3", LeaveCode.PROTOCOL_TOO_OLD, 90, 100).ofKind(LeaveFindings.LEAVES_AS_MASTER);
 
         assertThat(MasterHandover.asApproved(
                         new SurveyedLeave(Leaving.plan(), List.of(consent)), master, Optional.empty()))

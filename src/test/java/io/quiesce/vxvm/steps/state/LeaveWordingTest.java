@@ -12,6 +12,7 @@ import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.PlanView.HeldVolume;
 import io.quiesce.runbooks.approval.ShownFinding;
 import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.PrimaryMove;
 import io.quiesce.vxvm.steps.Leaving;
@@ -138,7 +139,7 @@ class LeaveWordingTest {
 
     @Test
     void showsTitleReasonStarterDrainLimitAndFindings() {
-        PlanView view = leave(MASTER, NOTHING_OPEN, Finding.blocks("vx-1", "The node is the last member."));
+        PlanView view = leave(MASTER, NOTHING_OPEN, Finding.blocks("vx-1", LeaveCode.LAST_MEMBER));
 
         assertThat(view.title()).isEqualTo("take vx-1 out of vx-lab");
         assertThat(view.reason()).isEqualTo("a new memory module");
@@ -146,8 +147,12 @@ class LeaveWordingTest {
         assertThat(view.drainLimit()).isEqualTo("30 min");
         assertThat(view.others()).contains("no node can use the shared disks");
         assertThat(view.findings())
-                .containsExactly(
-                        new ShownFinding("blocks", "Must be fixed first", "vx-1", "The node is the last member."));
+                .containsExactly(new ShownFinding(
+                        "blocks",
+                        "Must be fixed first",
+                        "vx-1",
+                        LeaveCode.LAST_MEMBER.text(),
+                        LeaveCode.LAST_MEMBER.id()));
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.quiesce.runbooks.deploy;
+
+import io.quiesce.plan.FindingCode;
+import io.quiesce.plan.FindingTemplate;
+import java.util.List;
+
+/** The findings about the diagrams of a run and the steps that an editor drew. */
+public enum DiagramCode implements FindingCode {
+    RULE_EXCEPTION("The diagram breaks the rule '{rule}' here on purpose: {reason}", "rule", "reason"),
+    DIFFERS_FROM_SHIPPED(
+            "This diagram differs from the shipped one.[ Removed: '{removed:', '}'.][ Changed:"
+                    + " '{changed:', '}'.][ Added: '{added:', '}'.][ Other flows lead on from: '{rerouted:', '}'.]",
+            "removed",
+            "changed",
+            "added",
+            "rerouted"),
+    TOO_MANY_STEPS(
+            "With its phases the runbook has more than {maximum} steps, which is the maximum for a plan.", "maximum"),
+    INVALID_NODES("{reason}", "reason"),
+    INVALID_VALUE("{reason}", "reason"),
+    INVALID_COMMAND("{reason}", "reason"),
+    NOBODY_TO_ASK("All nodes that could answer this step are left out. Leave one of them in."),
+    ALL_NODES_LEFT_OUT("All nodes of this step are left out, so it does nothing.");
+
+    private final FindingTemplate template;
+
+    DiagramCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "diagram";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

@@ -1,0 +1,35 @@
+package io.quiesce.steps.hosts;
+
+import io.quiesce.plan.FindingCode;
+import io.quiesce.plan.FindingTemplate;
+import java.util.List;
+
+/** The findings of the host check that every stack shares. */
+public enum HostCode implements FindingCode {
+    NO_ANSWER("The node does not answer: {reason}.", "reason"),
+    CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
+    PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
+    TOOLS_MISSING("Programs are missing that every command needs: {programs}. Install them.", "programs"),
+    UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install"
+            + " procps, or put it first in PATH."),
+    STATE_NOT_WRITABLE(
+            "Nothing can be written into .quiesce in the home directory of the login, where commands keep their"
+                    + " state: {errors:; }. Make room there, or mount it writable.",
+            "errors");
+
+    private final FindingTemplate template;
+
+    HostCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "host";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

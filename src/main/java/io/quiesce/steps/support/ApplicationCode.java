@@ -1,0 +1,44 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.plan.FindingCode;
+import io.quiesce.plan.FindingTemplate;
+import java.util.List;
+
+/** The findings about the applications of the inventory. */
+public enum ApplicationCode implements FindingCode {
+    RUNS("The application {application} runs on {nodes}.", "application", "nodes"),
+    RUNS_NOWHERE(
+            "The application {application} runs nowhere: its running line says no on {nodes}.", "application", "nodes"),
+    NOT_SEEN_RUNNING(
+            "The application {application} runs on no node that could tell: its running line says no on {nodes}.",
+            "application",
+            "nodes"),
+    STATE_UNKNOWN(
+            "The running line of the application {application} gives no answer here: {reason}. Its step will stop"
+                    + " and ask about this node. If the application never runs here, name its nodes in the inventory.",
+            "application",
+            "reason"),
+    NONE_HALTED("No earlier run has left an application halted."),
+    STILL_HALTED(
+            "Earlier runs have halted {applications}. Those on the nodes of this step are started.", "applications"),
+    HALTED_ELSEWHERE_LATER(
+            "The step does not start {applications}, since a later run has halted the same on another node. Start"
+                    + " it by hand if it belongs on both.",
+            "applications");
+
+    private final FindingTemplate template;
+
+    ApplicationCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "application";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}
