@@ -123,6 +123,22 @@ class PlanOrderTest {
     }
 
     @Test
+    void aParallelCallForEachOfAListSaysSoAndWhenItEndsEarly() {
+        String runbook = approved()
+                .call("run-command", "nodes", "all", "command", "restart ledger")
+                .text()
+                .replace(
+                        "</callActivity>",
+                        "<multiInstanceLoopCharacteristics c:collection='${pools}'>"
+                                + "<completionCondition>${enough}</completionCondition>"
+                                + "</multiInstanceLoopCharacteristics></callActivity>");
+
+        assertThat(plan(runbook).rows())
+                .extracting(DrawnRow::command)
+                .containsExactly("restart ledger (repeats: once for each of ${pools} in parallel, or until ${enough})");
+    }
+
+    @Test
     void aLoopComesWholeBeforeWhatFollowsIt() {
         Drawing runbook = approved()
                 .times(2, outer -> outer.loop(body -> body.change("a"), "${more}", back -> back.change("b")))
