@@ -52,6 +52,17 @@ final class YamlTree {
     @SuppressWarnings("serial") // never leaves this class
     private static final class LimitExceeded extends RuntimeException {}
 
+    /** Every other scalar is read as text, so matching it against numbers and dates would only cost time. */
+    private static final class TextResolver extends Resolver {
+
+        @Override
+        protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.MERGE, MERGE, "<", 10);
+            addImplicitResolver(Tag.NULL, NULL, "~nN\0", 10);
+            addImplicitResolver(Tag.NULL, EMPTY, null, 10);
+        }
+    }
+
     private final List<FaultInInventory> faults;
     private final Deque<OpenCollection> open = new ArrayDeque<>();
     private final Map<String, Integer> valuesByAnchor = new HashMap<>();
@@ -97,7 +108,7 @@ final class YamlTree {
                 return event;
             }
         };
-        return new Composer(parser, new Resolver(), unlimited).getSingleNode();
+        return new Composer(parser, new TextResolver(), unlimited).getSingleNode();
     }
 
     private void check(Event event) {
