@@ -35,6 +35,8 @@ final class Launchers {
 
     private static final int NEVER = Integer.MAX_VALUE;
     private static final Pattern SHELL = Pattern.compile("(ba|da|a|k|mk|z|c|tc|fi|rba)?sh|\\$SHELL");
+    private static final Pattern VERSION = Pattern.compile("[0-9.]{1,8}$");
+    private static final Set<String> SCRIPTING = Set.of("python", "perl", "ruby");
     private static final Set<String> JOINING = Set.of("eval", "alias", "parallel", "tmux", "screen", "sg");
     private static final Set<String> RUNNING_INPUT = Set.of("at", "batch", "crontab");
     private static final Set<String> PRINTING = Set.of("echo", "printf", "grep", "pgrep", "logger", "case");
@@ -154,7 +156,7 @@ final class Launchers {
     }
 
     private static String unversioned(String program) {
-        return program.replaceFirst("[0-9.]{1,8}$", "");
+        return VERSION.matcher(program).replaceFirst("");
     }
 
     private static void shell(List<ShellArgument> arguments, Listener listener) {
@@ -317,8 +319,7 @@ final class Launchers {
     private static void unknownWrapper(List<ShellArgument> command, Listener listener) {
         for (int i = 1; i < command.size() - 1; i++) {
             String program = command.get(i).program();
-            boolean runsCode =
-                    SHELL.matcher(program).matches() || unversioned(program).matches("python|perl|ruby");
+            boolean runsCode = SHELL.matcher(program).matches() || SCRIPTING.contains(unversioned(program));
             if (runsCode && command.get(i + 1).text().startsWith("-")) {
                 listener.command(command.subList(i, command.size()));
                 return;

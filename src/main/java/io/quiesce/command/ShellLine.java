@@ -35,6 +35,9 @@ public final class ShellLine {
     /** A value can reach a variable that the line has read earlier, in a loop or a function. */
     private static final int PASSES = 3;
 
+    /** Following a command takes about as long as parsing this many characters, besides its words. */
+    private static final int EFFORT_PER_COMMAND = 4;
+
     /** Which values would be run as code in a place. */
     enum Risk {
         ANY_VALUE,
@@ -50,6 +53,7 @@ public final class ShellLine {
     private final Map<String, Set<String>> files = new HashMap<>();
     private final Set<String> functions = new HashSet<>();
     private String lastProgram = "";
+    private long effort;
 
     private ShellLine() {}
 
@@ -60,12 +64,38 @@ public final class ShellLine {
      */
     public static ShellLine of(String line) {
         ShellLine read = new ShellLine();
-        List<Statement> statements = ShellParser.parse(line);
+        read.follow(line);
+        return read;
+    }
+
+    /**
+     * Measures the work of reading a line, by the characters parsed and the commands followed. That can be many
+     * times its length, because each wrapper and inner shell reads the rest again.
+     */
+    public static long effort(String line) {
+        ShellLine read = new ShellLine();
+        try {
+            read.follow(line);
+        } catch (IllegalArgumentException tooDeep) {
+            // the work up to the refusal counts
+        }
+        return read.effort;
+    }
+
+    private void follow(String line) {
+        List<Statement> statements = parse(line);
         Map<String, Set<String>> variables = new HashMap<>();
         for (int pass = 0; pass < PASSES; pass++) {
-            read.new Shell(variables, 0).run(statements, Set.of());
+            new Shell(variables, 0).run(statements, Set.of());
+            if (variables.isEmpty() && files.isEmpty() && functions.isEmpty()) {
+                return; // nothing is stored, so another pass would find the same
+            }
         }
-        return read;
+    }
+
+    private List<Statement> parse(String text) {
+        effort += text.length();
+        return ShellParser.parse(text);
     }
 
     /** Returns each command as the name of its program and its arguments. A wrapper precedes what it runs. */
@@ -151,6 +181,7 @@ public final class ShellLine {
         }
 
         private void command(List<ShellArgument> words, Set<String> input) {
+            effort += EFFORT_PER_COMMAND + words.size();
             int first = 0;
             while (first < words.size() && assign(words.get(first))) {
                 first++;
@@ -224,7 +255,7 @@ public final class ShellLine {
                 if (!program.equals("eval")) {
                     inner.put(PARAMETERS, ShellArgument.joined(parameters).values());
                 }
-                new Shell(inner, depth + 1).run(ShellParser.parse(script.text()), input);
+                new Shell(inner, depth + 1).run(parse(script.text()), input);
             }
 
             @Override

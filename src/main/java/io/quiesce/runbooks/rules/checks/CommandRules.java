@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.command.FilledLine;
+import io.quiesce.command.ShellLine;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;
@@ -25,8 +26,8 @@ final class CommandRules {
     /** From this version on, the template has no default for the input {@code acts}. */
     private static final int FIRST_VERSION_WITHOUT_DEFAULT = 5;
 
-    /** Parsing a line as the shell would, once for each of the checks. */
-    private static final int UNITS_PER_CHARACTER = 4;
+    /** For each step of {@link ShellLine#effort}, in all the checks that read the line. */
+    private static final int UNITS_PER_SHELL_STEP = 60;
 
     private final Contents contents;
     private final Map<Diagram, Set<String>> untrusted = new HashMap<>();
@@ -44,7 +45,7 @@ final class CommandRules {
                 .filter(constants::containsKey)
                 .flatMap(input -> {
                     String line = constants.getOrDefault(input, "");
-                    contents.budget().spend((long) UNITS_PER_CHARACTER * line.length());
+                    contents.budget().spend(UNITS_PER_SHELL_STEP * ShellLine.effort(line));
                     return changeAsRead(given, input, line).or(() -> valueAsCode(given, line)).stream();
                 });
         return Stream.concat(unanswered(given).stream(), ofLines);
@@ -83,7 +84,8 @@ final class CommandRules {
 
     private Optional<Violation> valueAsCode(GivenInputs given, String line) {
         // the step's own check reports what is wrong with the line whatever its values are
-        if (given.step().check().refusal(given.constants()).isPresent()) {
+        if (FilledLine.of(line).names().isEmpty()
+                || given.step().check().refusal(given.constants()).isPresent()) {
             return Optional.empty();
         }
         Set<String> names = untrusted.computeIfAbsent(given.where().diagram(), this::untrustedIn);

@@ -30,6 +30,8 @@ final class ShellWords {
             "umount",
             "hastop");
 
+    private static final Set<String> SIGNALLING = Set.of("kill", "pkill", "killall");
+
     private static final String START_OR_STOP = "start|stop|restart|reload";
     private static final String CONTAINERS = "^(container )?(start|stop|restart|kill|rm|pause|unpause)";
 
@@ -75,7 +77,7 @@ final class ShellWords {
     private static boolean changesSomething(List<String> command) {
         String program = command.get(0);
         String arguments = String.join(" ", command.subList(1, command.size()));
-        boolean onlyProbes = program.matches("kill|pkill|killall") && arguments.matches("(?s)-(0|s 0|l)( .*)?");
+        boolean onlyProbes = SIGNALLING.contains(program) && arguments.matches("(?s)-(0|s 0|l)( .*)?");
         Pattern verbs = WITH_WORDS.get(program);
         return (ALWAYS.contains(program) && !onlyProbes)
                 || (verbs != null && verbs.matcher(arguments).find());

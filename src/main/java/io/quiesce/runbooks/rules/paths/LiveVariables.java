@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveVariables {
 
+    /** Storing a variable for an element takes heap too, and their number can grow with the square of a diagram. */
+    private static final int PER_STORED_VARIABLE = 20;
+
     private final Contents contents;
 
     /** The variables that are live before each element, by process and element. */
@@ -79,9 +82,10 @@ final class LiveVariables {
             live.addAll(within(diagram, node));
             diagram.boundariesOf(node).forEach(event -> live.addAll(at(diagram, event)));
             everLive.addAll(live);
-            changed |= before.computeIfAbsent(diagram.id(), any -> new HashMap<>())
-                    .computeIfAbsent(node, any -> new HashSet<>())
-                    .addAll(live);
+            Set<String> stored = before.computeIfAbsent(diagram.id(), any -> new HashMap<>())
+                    .computeIfAbsent(node, any -> new HashSet<>());
+            contents.budget().spend((long) PER_STORED_VARIABLE * Math.max(0, live.size() - stored.size()));
+            changed |= stored.addAll(live);
         }
     }
 
