@@ -239,6 +239,12 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- sets the defaults of Awaitility before the first test -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
@@ -476,8 +482,10 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <groups>${included.tests}</groups>
           <excludedGroups>${excluded.tests}</excludedGroups>
-          <!-- most of the time is spent waiting for hosts and browsers -->
-          <forkCount>2</forkCount>
+          <!-- one more than two cores need, because much of the time is spent waiting for hosts and browsers -->
+          <forkCount>3</forkCount>
+          <!-- the long scenarios come before the last short classes, so that the forks end together -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <allTests>${all.tests}</allTests>
             <!-- only one lab at a time may use a directory; the whole text cannot be the placeholder, which would be empty then -->
@@ -660,7 +668,7 @@
                     <data>
                       <type>directory</type>
                       <src>${project.basedir}</src>
-                      <includes>README.md,CHANGELOG.md,docs/*.md,docs/*.yml,docs/pictures/*,docs/ups/*,inventory/*,processes/README.md</includes>
+                      <includes>README.md,CHANGELOG.md,docs/**,inventory/*,processes/README.md</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/share/doc/quiesce</prefix>
@@ -674,7 +682,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- kills the engine at each step of each runbook, for hours, and writes docs/crash-matrix.md -->
+    <!-- kills the engine at each step of each runbook, for hours, and writes docs/development/crash-matrix.md -->
     <profile>
       <id>crash</id>
       <properties>

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A run as people see it over REST. */
@@ -20,6 +21,9 @@ public final class Run {
 
     /** Each poll is several requests with a login. Faster polling would take CPU from the lab and the engine. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+
+    /** Only one poll in this many also asks whether the wait has become pointless. */
+    private static final int POLLS_PER_CHECK = 4;
 
     private static final Duration SETTLED_WITHIN = Duration.ofSeconds(20);
 
@@ -79,6 +83,7 @@ public final class Run {
 
     /** Waits for a task; fails at once if the run ends or stops with an incident instead. */
     public String awaitTask(String key) {
+        AtomicInteger polls = new AtomicInteger();
         return await().atMost(PATIENCE)
                 .pollInterval(LOOK_EVERY)
                 .until(
@@ -88,15 +93,19 @@ public final class Run {
                                     return task.path("id").asText();
                                 }
                             }
-                            assertThat(incidents())
-                                    .as("incidents while waiting for " + key)
-                                    .isEmpty();
-                            assertThat(ended())
-                                    .as("the run ended (%s) instead of asking %s", outcome(), key)
-                                    .isFalse();
+                            if (polls.incrementAndGet() % POLLS_PER_CHECK == 0) {
+                                assertMayStillAsk(key);
+                            }
                             return "";
                         },
                         found -> !found.isEmpty());
+    }
+
+    private void assertMayStillAsk(String key) {
+        assertThat(incidents()).as("incidents while waiting for " + key).isEmpty();
+        assertThat(ended())
+                .as(() -> "the run ended (%s) instead of asking %s".formatted(outcome(), key))
+                .isFalse();
     }
 
     /** Completes a task. */
@@ -133,10 +142,14 @@ public final class Run {
      * and close by itself.
      */
     public String end() {
+        AtomicInteger polls = new AtomicInteger();
         AtomicLong lastWithoutTask = new AtomicLong(System.nanoTime());
         await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
-            assertThat(incidents()).as("incidents").isEmpty();
             boolean ended = ended();
+            if (!ended && polls.incrementAndGet() % POLLS_PER_CHECK != 0) {
+                return false;
+            }
+            assertThat(incidents()).as("incidents").isEmpty();
             List<String> asked = ended ? List.of() : tasks();
             if (asked.isEmpty()) {
                 lastWithoutTask.set(System.nanoTime());

@@ -51,6 +51,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
@@ -75,6 +76,8 @@ import org.springframework.test.context.TestPropertySource;
             "quiesce.notices.groups.managers.mail=mary@example.org"
         })
 @ExtendWith(OutputCaptureExtension.class)
+// no other class uses this application, which would go on polling
+@DirtiesContext
 class NoticesIT {
 
     private static final String SECRET = "T0PS3CRET";

@@ -34,6 +34,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
@@ -51,6 +52,8 @@ import org.springframework.transaction.support.TransactionTemplate;
             "quiesce.runbooks-every=PT0.3S"
         })
 @ExtendWith(OutputCaptureExtension.class)
+// no other class uses this application, which would go on polling
+@DirtiesContext
 class WatchedFolderIT {
 
     private static final String ASSESS = "vxvm-assess-recovery";

@@ -3,6 +3,7 @@ package io.quiesce.scenario.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.quiesce.Postgres;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
@@ -22,12 +23,18 @@ public final class SharedDatabase implements AutoCloseable {
 
     private final Path directory;
     private final Postgres postgres = Postgres.empty();
-    private final JdbcClient jdbc = postgres.client();
+
+    /** Tests poll every few milliseconds, and PostgreSQL starts a process for each new connection. */
+    private final HikariDataSource pool = new HikariDataSource();
+
+    private final JdbcClient jdbc = JdbcClient.create(pool);
     private final List<Forked> forked = new ArrayList<>();
     private final LabHosts hosts;
 
     SharedDatabase(Path directory) {
         this.directory = directory;
+        pool.setJdbcUrl(postgres.url());
+        pool.setMinimumIdle(1);
         this.hosts = new LabHosts(own(Forked.lab(directory, 0.05)).awaitPort());
     }
 
@@ -161,5 +168,6 @@ public final class SharedDatabase implements AutoCloseable {
         for (int i = forked.size() - 1; i >= 0; i--) {
             forked.get(i).close();
         }
+        pool.close();
     }
 }

@@ -90,7 +90,7 @@ public abstract class VxScenarioIT extends ScenarioIT {
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> {
                     assertThat(run.ended())
-                            .as("the run ended, %s", run.outcome())
+                            .as(() -> "the run ended, " + run.outcome())
                             .isFalse();
                     return lastSample(run, drain).contains(words);
                 });
