@@ -1,136 +1,99 @@
-# An inventory: which clusters and nodes Quiesce works on, and how it reaches them.
-#
-# Copy this file to ./inventory.yml (or name yours with --quiesce.inventory=/path/to/file) and change it. It is read
-# once, at the start. If anything in it is wrong Quiesce does not start and lists everything that is wrong, with line
-# numbers. A key that is not explained here does not exist.
-#
-#   names       1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit
-#   paths       ~ is the home of the user who runs Quiesce; a relative path starts in the folder of this file
-#   durations   500ms, 10s, 2m, 1h 30m, or ISO 8601 (PT10S)
-#   passwords   never stand in here: this file only says where they are read
-#   quotes      a value that begins with '!' needs quotes around all of it: YAML would take the '!' for a tag
-#   limits      4 MiB, 20,000 nodes, 50 levels of nesting, 100,000 aliases, 100,000 characters in one word or comment,
-#               and 500,000 keys and values, counting what aliases stand for
+# A sample inventory. Keep the clusters that you need, and start Quiesce with --quiesce.inventory=FILE.
+# docs/reference/inventory.md lists every key. The file is read once, at the start.
 
 quiesce:
 
-  # How nodes are reached, unless a cluster or a node says otherwise (below). Every key may be left out.
+  # Defaults for all nodes. A cluster or a node can override them in its own ssh map.
   ssh:
-    user: root                          # default root
-    port: 22                            # default 22
-    identity: ~/.ssh/id_ed25519         # the private key, without a passphrase; default ~/.ssh/id_ed25519
-    known-hosts: ~/.ssh/known_hosts     # default ~/.ssh/known_hosts. A host whose key is not in here, or has changed,
-                                        # is sent nothing: collect the keys with ssh-keyscan and check them
-    connect-timeout: 10s                # how long a connect may take; default 10s
-    # jump: ops@bastion:22              # go through this host; same identity, same known hosts; default: none
-    sudo: false                         # true: commands are run through `sudo -n`; default false
+    user: root
+    identity: ~/.ssh/id_ed25519         # a private key without a passphrase
+    known-hosts: ~/.ssh/known_hosts     # a host that is not listed here is sent nothing
+    # jump: ops@bastion:22
 
   clusters:
 
-    # stack: open-vstorage, vxvm, or any other word of lower-case letters, digits and hyphens. The runbooks for a cluster
-    # are those whose id begins with this word and a hyphen, so no stack may begin with another one and a hyphen. Nodes of
-    # a stack of your own may have any roles; without roles they are members.
+    # Two plain Linux hosts.
+    - name: web
+      stack: hosts
+      nodes:
+        - { name: web-1, address: 10.0.0.1 }
+        - { name: web-2, address: 10.0.0.2 }
+      # Stopped in this order before the hosts go off, and started in reverse order.
+      applications:
+        - name: nginx
+          running: systemctl --quiet is-active nginx    # exits with 0 while it runs
+          halt: systemctl stop nginx
+          start: systemctl start nginx                  # must return
 
-    # An Open vStorage environment. At least one node must be a master.
-    - name: ovs-lab
+    # Ceph. Name each host as `ceph node ls` does. Every mon host needs ceph, the admin keyring and python3.
+    - name: ceph-east
+      stack: ceph
+      ssh: { user: ops, sudo: true }
+      # Values for commands, in applications and in your own runbooks. Write {{name}} outside quotes.
+      facts:
+        units: [shop-web, shop-worker]
+      nodes:
+        - { name: ce-1, address: 10.0.5.1, roles: [mon, osd] }
+        - { name: ce-2, address: 10.0.5.2, roles: [mon, osd] }
+        - { name: ce-3, address: 10.0.5.3, roles: [mon, osd] }
+        - { name: ce-4, address: 10.0.5.4, roles: [osd] }
+        - { name: app-1, address: 10.0.5.9, roles: [client] }   # stays on in a shutdown
+      applications:
+        - name: shop
+          running: systemctl --quiet is-active {{units}}
+          halt: systemctl stop {{units}}
+          start: systemctl start {{units}}
+          nodes: [client]                               # names or roles; default: every node
+          timeout: 20m
+
+    # Open vStorage. Its nodes show each kind of power control; all of them work with any stack.
+    - name: ovs-east
       stack: open-vstorage
       nodes:
-        # roles: master (runs the model's database and the message queue), extra (any other storage router),
-        # backend (only disks). A node may be both master and backend. What a node really is, is read from the node
-        # before anything is done, and a difference is shown in the plan.
         - name: ovs-m1
-          address: 10.0.0.11            # a host name or an IP address, also with a port: node1:2222, "[fd00::1]:2222".
-                                        # Address and port together are unique, and so is the controller
+          address: 10.0.1.11
           roles: [master]
-          # power says how the node is switched on, cut off when it does not obey, and how its power state is read. What
-          # it cannot do, a person does: without power, as with by-hand, that is everything. A node
-          # whose power can be read (redfish, ipmi) counts as down when its port is closed and its power is off. Of all
-          # others the network alone tells, and a host that hangs looks there like one that is off. One of:
           power:
-            wake-on-lan:                                    # switches on only; nobody answers, so nobody knows
-              mac: "52:54:00:00:00:11"
-              # broadcast: 10.0.0.255                       # default 255.255.255.255, which reaches only the network
-                                                            # of the default route
-              # port: 7                                     # UDP; default 9
+            redfish:
+              url: https://10.0.2.11
+              user: admin
+              password-file: ~/bmc.pw                   # its first line
+              # certificate: bmc-ca.pem                 # if Java does not trust the BMC's certificate
         - name: ovs-m2
-          address: 10.0.0.12
+          address: 10.0.1.12
           roles: [master]
-          power: by-hand                                    # a person is asked to press the button
+          power:
+            ipmi:
+              address: 10.0.2.12
+              user: admin
+              password-env: OVS_M2_BMC_PASSWORD
+              through: ops@mgmt1:22                     # where ipmitool runs; default: beside Quiesce
         - name: ovs-m3
-          address: 10.0.0.13
+          address: 10.0.1.13
           roles: [master]
           power:
-            redfish:                                        # the node's management controller
-              url: https://10.0.1.13                        # https; http only for the own machine
-              user: admin
-              password-file: ~/ovs-m3.pw                    # its first line; or password-env: NAME_OF_A_VARIABLE
-              # auth: session                               # default basic: user and password with each request. A
-                                                            # session is opened and closed each time; only for a
-                                                            # controller that refuses basic
-              # system: "1"                                 # only if the controller has more than one system
-              # certificate: controllers.pem                # only if this Java does not trust its certificate: the
-                                                            # certificate itself, or the authority that made it
-        - name: ovs-e1
-          address: 10.0.0.21
-          roles: [extra]
-          power:
-            ipmi:                                           # an older controller, by ipmitool, which must be installed
-              address: 10.0.1.21
-              user: admin
-              password-env: OVS_E1_BMC_PASSWORD             # or password-file
-              cipher-suite: 17                              # default 17; old controllers need 3
-              # privilege: operator                         # default administrator; a login that may do less is refused
-                                                            # like a wrong password. To switch needs operator
-              through: ops@mgmt1:22                         # where ipmitool runs; default: beside Quiesce. Reached with
-                                                            # the identity, known hosts and jump host of this node,
-                                                            # never through sudo
-        # SSH settings of one node: user, port, identity and sudo directly, the others in an ssh map.
-        - name: ovs-e2
-          address: 10.0.0.22
-          port: 2222
-          user: quiesce
-          sudo: true
-          ssh: { connect-timeout: 30s }
-          roles: [extra]
-        - { name: ovs-b1, address: 10.0.0.31, roles: [backend] }
-        - { name: ovs-b2, address: 10.0.0.32, roles: [backend] }
-      # The vPools of the environment: where each is mounted, and its client configuration (a file on the nodes, or the
-      # configuration URL of later releases).
+            wake-on-lan: { mac: "52:54:00:00:00:13" }
+        - { name: ovs-e1, address: "10.0.1.21:2222", roles: [extra], power: by-hand }
+        - { name: ovs-b1, address: 10.0.1.31, roles: [backend] }
       vpools:
         - name: vpool1
           mount: /mnt/vpool1
           config: /opt/OpenvStorage/config/storagedriver/storagedriver/vpool1.json
         - name: vpool2
           mount: /mnt/vpool2
-          # in the store, by the GUID of the vPool; Quiesce puts the node's own id in the place of {storagedriver}
+          # Later releases keep the configuration in Arakoon. Quiesce replaces {storagedriver} with the node's id.
           config: "arakoon://config/ovs/vpools/d1f0b7a2-5c3e-4d7a-9b0e-6a7c1f2e3d40/hosts/{storagedriver}/config?\
                    ini=%2Fopt%2FOpenvStorage%2Fconfig%2Farakoon_cacc.ini"
 
-    # A cluster of Veritas Volume Manager. Its nodes have no role but member, which need not be written.
-    - name: vx-lab
+    # Veritas Volume Manager. List the programs that use shared volumes outside VCS as applications.
+    - name: vx-east
       stack: vxvm
-      # SSH settings of one cluster; the same keys as above. `jump: none` goes directly where all others jump.
-      ssh:
-        user: root
-        connect-timeout: 5s
       nodes:
-        - { name: vx1, address: 10.0.2.1 }
-        - { name: vx2, address: 10.0.2.2 }
-        - { name: vx3, address: 10.0.2.3, roles: [member] }
-      # What uses shared volumes and is not managed by VCS. A run that takes a node out of the cluster halts what runs
-      # there, in this order, and starts it in the opposite order when the node is back. The lines are run by a shell of
-      # the node, as the user of ssh, or as root with `sudo: true`. All three are needed. They run in the
-      # locale of the node. {{name}} in a line is filled from the cluster's facts; write it outside quotes.
+        - { name: vx1, address: 10.0.3.1 }
+        - { name: vx2, address: 10.0.3.2 }
+        - { name: vx3, address: 10.0.3.3 }
       applications:
         - name: reporting
-          running: pgrep -u report -x reportd     # exits 0 while it runs here, 1 while it does not
+          running: pgrep -u report -x reportd
           halt: service reportd stop
-          start: service reportd start            # must return: a server that stays in the foreground needs nohup … &
-          nodes: [vx1, vx2]                       # names or roles of the nodes where it may run; default: every node
-          timeout: 20m                            # how long its halt or start may take before a person is asked; default
-                                                  # 10m in the VxVM runbooks (quiesce.vxvm.done-within), otherwise 5m
-                                                  # (quiesce.drain.down-within)
-        - name: nightly-export
-          running: systemctl --quiet is-active nightly-export
-          halt: systemctl stop nightly-export
-          start: systemctl start nightly-export
+          start: service reportd start

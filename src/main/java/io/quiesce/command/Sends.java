@@ -6,7 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Declares a program that a class runs on hosts, with its sources. {@code docs/commands.md} is built from these. */
+/** Declares a program that a class runs on hosts, with its sources, for {@code docs/reference/commands.md}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Repeatable(Sends.All.class)

@@ -26,7 +26,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                     "Make the folder, or correct --quiesce.runbooks or leave it out, and start again. Nothing was deployed."),
             new Advice(
                     InventoryFaults.class,
-                    "Correct the file and start again; inventory/sample.yml explains every key. Nothing was started."),
+                    "Correct the file and start again; inventory/sample.yml is an example. Nothing was started."),
             new Advice(
                     NotALabDatabase.class,
                     "For real hosts, name the inventory: --quiesce.inventory=…. For the lab, name another database,"
@@ -36,7 +36,7 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
                     "Mend this, or start with an inventory of real hosts (inventory/sample.yml explains it)."),
             new Advice(
                     NoticeFaults.class,
-                    "Correct the settings and start again; docs/settings.md explains each. Nothing was sent."),
+                    "Correct the settings and start again; see docs/reference/settings.md. Nothing was sent."),
             new Advice(
                     SharedSessions.class,
                     "Let the pooler hand out whole sessions (PgBouncer: pool_mode = session), or name the address of"

@@ -19,18 +19,18 @@ import org.junit.jupiter.api.Test;
 /** Generates the page of all commands, and fails if the committed page differs. */
 class CommandsPageTest {
 
-    private static final Path PAGE = Path.of("docs/commands.md");
+    private static final Path PAGE = Path.of("docs/reference/commands.md");
     private static final String COMMAND = "mvn test -Dtest=CommandsPageTest -Dcommands.page=write";
 
     private static final String HEAD =
             """
-            # Commands
+            # Commands sent to hosts
 
-            Quiesce sends these programs to hosts. The table is made from the code, by `%s`.
-            It leaves out what editors write into *Run command on nodes*, and what the inventory says of `applications`.
+            These are the programs that Quiesce's built-in steps run. Commands in diagrams and in the inventory's `applications` come on top;
+            each plan lists them. That includes all of the [Ceph runbooks'](../stacks/ceph.md) calls of `ceph` and `systemctl`.
 
-            **Source** is where we know from what a program does. **Seen** is the version of a real one whose answers Quiesce has read.
-            Where it is empty, only documents or sources tell.
+            **Source** is the document or code that Quiesce relies on. **Seen** is the version of the real program whose output it was tested with, if any.
+            The page is generated: `%s`.
 
             | program | source | seen |
             |---|---|---|

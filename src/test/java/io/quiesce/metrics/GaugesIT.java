@@ -127,7 +127,8 @@ class GaugesIT {
         assertThat(names(Files.readString(Path.of("docs/alerts.yml"))))
                 .isNotEmpty()
                 .isSubsetOf(names(scraped));
-        assertThat(names(Files.readString(Path.of("docs/monitoring.md")))).isEqualTo(described(scraped));
+        assertThat(names(Files.readString(Path.of("docs/how-to/monitoring.md"))))
+                .isEqualTo(described(scraped));
     }
 
     /** Returns the metric names without the three series that each histogram adds. */

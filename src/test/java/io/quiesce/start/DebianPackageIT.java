@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator does what {@code docs/operations.md} says, on a Debian that has nothing of Quiesce yet. */
+/** An administrator does what the pages in {@code docs/how-to} say, on a Debian that has nothing of Quiesce yet. */
 @Tag("matrix")
 @Tag("ci")
 class DebianPackageIT {
@@ -69,8 +69,8 @@ class DebianPackageIT {
 
     @Test
     void anAdministratorInstallsUpgradesSavesAndRemovesItByThePage() throws Exception {
-        List<String> install = scripts("Debian package");
-        List<String> backup = scripts("Backup");
+        List<String> install = scripts("install.md", "Debian package");
+        List<String> backup = scripts("database.md", "Backup");
 
         assertThat(done(install.get(0))).contains("Quiesce starts when /etc/quiesce/inventory.yml is there.");
         assertThat(done("stat -c '%n %U %G %a' /etc/quiesce /etc/quiesce/application.yml /var/lib/quiesce")
@@ -137,8 +137,8 @@ class DebianPackageIT {
     }
 
     /** The commands of a section, block by block. */
-    private static List<String> scripts(String section) throws IOException {
-        String page = Files.readString(Path.of("docs/operations.md"));
+    private static List<String> scripts(String file, String section) throws IOException {
+        String page = Files.readString(Path.of("docs/how-to", file));
         int from = page.indexOf("\n## " + section + "\n");
         assertThat(from).as("the section " + section).isPositive();
         List<String> scripts = new ArrayList<>();

@@ -34,7 +34,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 @InEngine
 class ActsHoldTheLineIT {
 
-    /** Steps that also occur in runbooks without a plan. {@code docs/safety.md} lists their preconditions. */
+    /** Steps that also occur in runbooks without a plan. {@code docs/development/safety.md} lists them. */
     private static final Set<String> WITHOUT_PLAN = Set.of(
             "cleanUpRun",
             "cleanUpDeletedRun",

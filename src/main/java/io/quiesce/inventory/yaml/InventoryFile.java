@@ -26,7 +26,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 /**
  * Reads the inventory file. Stateless and thread-safe.
  *
- * <p>{@code inventory/sample.yml} documents the format. The file is read as a tree of strings, so YAML tags cannot
+ * <p>{@code docs/reference/inventory.md} has the format. The file is read as a tree of strings, so YAML tags cannot
  * instantiate objects.
  */
 public final class InventoryFile {

@@ -47,7 +47,8 @@ public final class DeploymentRefused extends ParseException {
                     .append(String.join(", ", neededBeside))
                     .append('.');
         }
-        return message.append("\nThe rules are explained in docs/rules.md.").toString();
+        return message.append("\nThe rules are explained in docs/reference/rules.md.")
+                .toString();
     }
 
     /** Adapts a breach to the engine's {@link Problem}. A breach has no line or column. */

@@ -339,14 +339,17 @@ class InventoryFileTest extends InventoryFolder {
     void readsTheSampleThatTeachesTheFormat() {
         Inventory inventory = InventoryFile.read(Path.of("inventory/sample.yml"), Stacks.KNOWN, home);
 
-        assertThat(inventory.clusters()).extracting(Cluster::stack).containsExactly(OpenVStorage.STACK, Vxvm.STACK);
-        assertThat(inventory.clusters().get(0).nodes(OpenVStorage.MASTER)).hasSize(3);
-        assertThat(inventory.clusters().get(0).vpools()).hasSize(2);
-        assertThat(inventory.clusters().get(1).nodes()).extracting(Node::roles).containsOnly(Set.of(Vxvm.MEMBER));
-        assertThat(inventory.clusters().get(1).applications())
-                .extracting(Application::name)
-                .containsExactly("reporting", "nightly-export");
-        Set<Class<?>> controls = inventory.clusters().get(0).nodes().stream()
+        List<Cluster> clusters = inventory.clusters();
+        assertThat(clusters)
+                .extracting(cluster -> cluster.stack().id())
+                .containsExactly("hosts", "ceph", "open-vstorage", "vxvm");
+        assertThat(clusters.get(0).nodes()).hasSize(2);
+        assertThat(clusters.get(1).facts()).containsEntry("units", List.of("shop-web", "shop-worker"));
+        assertThat(clusters.get(2).nodes(OpenVStorage.MASTER)).hasSize(3);
+        assertThat(clusters.get(2).vpools()).hasSize(2);
+        assertThat(clusters.get(3).nodes()).extracting(Node::roles).containsOnly(Set.of(Vxvm.MEMBER));
+        assertThat(clusters.get(3).applications()).extracting(Application::name).containsExactly("reporting");
+        Set<Class<?>> controls = clusters.get(2).nodes().stream()
                 .flatMap(node -> node.power().stream())
                 .map(Object::getClass)
                 .collect(Collectors.toSet());

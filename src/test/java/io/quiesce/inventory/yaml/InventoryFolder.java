@@ -38,7 +38,7 @@ public abstract class InventoryFolder {
         Files.writeString(home.resolve(".ssh/known_hosts"), "");
         for (Path secret : List.of(
                 home.resolve("d.pw"),
-                home.resolve("ovs-m3.pw"),
+                home.resolve("bmc.pw"),
                 folder.resolve("a"),
                 folder.resolve("a.pw"),
                 folder.resolve("ca.pem"))) {

@@ -24,16 +24,16 @@ class RulesPageTest {
     }
 
     @Test
-    void saysOfEachRuleWhatWhyAndWhatToDo() throws IOException {
+    void saysOfEachRuleWhatItRefusesAndWhatToDo() throws IOException {
         assertThat(paragraphs()).isNotEmpty().allSatisfy(found -> assertThat(
                         found.group(2).replace('\n', ' '))
                 .as(found.group(1))
-                .matches("\\*\\*What:\\*\\* .+ \\*\\*Why:\\*\\* .+ \\*\\*Remedy:\\*\\* .+\\. *"));
+                .matches(".+\\. \\*\\*Remedy:\\*\\* .+\\. *"));
     }
 
     private static List<MatchResult> paragraphs() throws IOException {
         return PARAGRAPH
-                .matcher(Files.readString(Path.of("docs/rules.md")))
+                .matcher(Files.readString(Path.of("docs/reference/rules.md")))
                 .results()
                 .toList();
     }

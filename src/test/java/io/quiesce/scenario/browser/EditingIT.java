@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Test;
 
-/** Follows {@code docs/editing.md}. The edits, field values and expected answers are read from that page. */
+/** Follows {@code docs/tutorials/first-runbook.md}. Edits, field values and expected answers come from there. */
 class EditingIT extends DrawnScenarioIT {
 
     private final Story story = Story.read();
@@ -78,7 +78,7 @@ class EditingIT extends DrawnScenarioIT {
 
         static Story read() {
             try {
-                return new Story(Files.readString(Path.of("docs/editing.md")));
+                return new Story(Files.readString(Path.of("docs/tutorials/first-runbook.md")));
             } catch (IOException e) {
                 throw new AssertionError(e);
             }

@@ -6,214 +6,173 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Writes {@code docs/crash-matrix.md}. Each table shows the last version with complete results. */
+/**
+ * Writes the summary {@code docs/development/crash-matrix.md}. The raw results are not in the repository, so the page
+ * is its own memory: a row stays until newer results are at least as complete, and a failure until its test passes.
+ */
 final class CrashPage {
 
-    private static final Path PAGE = Path.of("docs/crash-matrix.md");
+    private static final Path PAGE = Path.of("docs/development/crash-matrix.md");
     private static final List<String> MOMENTS = List.of("before", "during", "after");
-    private static final int MIN_IN_A_CELL = 3;
-    private static final int MIN_AT_ANY_TIME = 500;
-    private static final int MIN_WITH_TWO_ENGINES = 100;
+    private static final int MIN_KILLS_PER_MOMENT = 3;
+    private static final Map<Store, Integer> MIN_RANDOM_KILLS =
+            Map.of(Store.H2, 300, Store.POSTGRESQL, 100, Store.TWO_ENGINES, 100);
+    private static final Map<Store, String> SETUPS = Map.of(
+            Store.H2, "one engine on H2",
+            Store.POSTGRESQL, "one engine on PostgreSQL",
+            Store.TWO_ENGINES, "one of two engines on PostgreSQL");
+    private static final Map<Fleet, String> STACKS = Map.of(
+            Fleet.STACKS_IN_JAVA, "Open vStorage and Veritas",
+            Fleet.SHARED_STEPS, "Ceph and Linux hosts");
+    private static final String COMPLETE = "| yes |";
+    private static final String FAILURE = "* Failed: ";
+
+    private static final String TEMPLATE =
+            """
+            # Crash matrix
+
+            These tests kill the packaged jar with SIGKILL during runs in the lab, and start it again. They generate this page.
+
+            ```sh
+            mvn -Pcrash verify                              # takes hours
+            mvn -Pcrash verify -Dvoyages='shared steps.*'   # only Ceph and Linux hosts
+            ```
+
+            A test passes only if, afterwards:
+
+            * the effects on the hosts and the end of each run are the same as without a kill;
+            * no snapshot, test file, job directory, cluster lock or open work is left;
+            * every command that a host received is in the record.
+
+            Raw results go to `target/crash-matrix.jsonl`, from which an interrupted matrix resumes. A partial matrix leaves the other rows as they are.
+            *Version* is a digest of the tested `src/main`, `src/lab`, `processes` and `forms`, without the web pages.
+
+            ## At each step
+
+            Kills *before* the step has sent anything, *during* its first change or other command, and *after* its end but before its result is stored.
+            A row is complete if each step was killed at least three times at each moment, on H2 or PostgreSQL.
+
+            | runbook | steps | before | during | after | version | complete |
+            |---|---|---|---|---|---|---|
+            %s
+
+            ## At random times
+
+            A row is complete after 300 kills on H2, and 100 otherwise.
+
+            | setup | kills | steps interrupted | slowest take-over | version | complete |
+            |---|---|---|---|---|---|
+            %s
+
+            ## Failures
+
+            %s
+            """;
 
     private CrashPage() {}
 
     static synchronized void write(CrashResults results) throws IOException {
-        Files.writeString(PAGE, text(results.all(), results.version()));
+        Files.writeString(PAGE, updated(Files.exists(PAGE) ? Files.readString(PAGE) : "", results.all()));
     }
 
-    /** @param all the results of all versions, oldest first */
-    static String text(List<Line> all, String currentVersion) {
-        String randomTableVersion = lastCompleteVersion(
-                all,
-                currentVersion,
-                lines -> enginesKilled(randomVoyages(lines)) >= MIN_AT_ANY_TIME
-                        && enginesKilled(of(randomVoyages(lines), Store.TWO_ENGINES)) >= MIN_WITH_TWO_ENGINES);
-        StringBuilder page = new StringBuilder();
-        page.append(
-                """
-                # Crash matrix
-
-                `mvn -Pcrash verify` generates this page. Its tests kill the packaged jar by SIGKILL and start it again.
-                Two or four runs were active at a time. The lab ran in a separate process, which was not killed.
-
-                A voyage is one such test. It counts only if all of this was true afterwards:
-
-                * Its effects on the hosts were the same as when nobody harms the engine.
-                * Each run had ended as it does without a kill.
-                * Nothing was left on the hosts: no snapshots, test files or job directories.
-                * No lease was held, and no work was open.
-                * Every command that a host had received stood in the transcript.
-
-                Any other voyage is named at the end.
-
-                The full test takes hours, and its results apply to one version of the product. The digest `%s` names the product that was tested
-                last. It is a digest of `src/main`, `src/lab`, `processes` and `forms` without the pages of runs. Each table shows
-                the last version with complete results.
-
-                ## At each step
-
-                *Before*: the step is claimed and has sent nothing. *During*: a command was sent or answered.
-                That command is the first act, if the step has one. A step without commands has not committed its result.
-                *After*: the step is over, and its result is not yet stored. `2 + 1` means two kills on H2 and one on PostgreSQL.
-
-                """
-                        .formatted(currentVersion));
+    /** @param results of any versions, oldest first */
+    static String updated(String page, List<Line> results) {
+        Map<String, List<Line>> passedByVersion = new LinkedHashMap<>();
+        results.stream().filter(line -> line.faults().isEmpty()).forEach(line -> passedByVersion
+                .computeIfAbsent(line.version(), version -> new ArrayList<>())
+                .add(line));
+        List<String> stepRows = new ArrayList<>();
+        List<String> randomRows = new ArrayList<>();
         for (Fleet fleet : Fleet.values()) {
-            String version = lastVersion(all, currentVersion, fleet);
-            appendStepTables(page, fleet, version, faultlessLines(all, version));
-        }
-        page.append("## At any time%n%nVersion `%s`.%n%n".formatted(randomTableVersion));
-        appendRandomKills(page, randomVoyages(faultlessLines(all, randomTableVersion)));
-        appendTotals(page, all, currentVersion);
-        return page.toString();
-    }
-
-    private static String lastCompleteVersion(List<Line> all, String currentVersion, Predicate<List<Line>> whole) {
-        List<String> versions =
-                new ArrayList<>(all.stream().map(Line::version).distinct().toList());
-        Collections.reverse(versions);
-        return versions.stream()
-                .filter(version -> whole.test(faultlessLines(all, version)))
-                .findFirst()
-                .orElse(currentVersion);
-    }
-
-    /** The version with the fewest gaps in the tables of a fleet; of several, the newest. */
-    private static String lastVersion(List<Line> all, String currentVersion, Fleet fleet) {
-        long fewest = all.stream()
-                .map(Line::version)
-                .distinct()
-                .mapToLong(version ->
-                        missingKills(fleet, faultlessLines(all, version)).sum())
-                .min()
-                .orElse(0);
-        return lastCompleteVersion(
-                all, currentVersion, lines -> missingKills(fleet, lines).sum() == fewest);
-    }
-
-    private static List<Line> faultlessLines(List<Line> all, String version) {
-        return all.stream()
-                .filter(line -> line.version().equals(version) && line.faults().isEmpty())
-                .toList();
-    }
-
-    private static List<Line> randomVoyages(List<Line> lines) {
-        return lines.stream().filter(line -> line.voyage().contains("random")).toList();
-    }
-
-    private static List<Line> of(List<Line> lines, Store store) {
-        return lines.stream().filter(line -> line.store() == store).toList();
-    }
-
-    private static int enginesKilled(List<Line> lines) {
-        return lines.stream().mapToInt(Line::deaths).sum();
-    }
-
-    /** For each cell of a fleet's tables, the number of kills that it lacks. */
-    private static LongStream missingKills(Fleet fleet, List<Line> lines) {
-        return fleet.steps().stream()
-                .flatMap(step -> MOMENTS.stream().map(moment -> count(lines, moment, step)))
-                .mapToLong(times -> Math.max(0, MIN_IN_A_CELL - times));
-    }
-
-    private static void appendStepTables(StringBuilder page, Fleet fleet, String version, List<Line> lines) {
-        for (String runbook : fleet.runbooks()) {
-            page.append(
-                    "### `%s`%n%nVersion `%s`.%n%n| process | step | before | during | after |%n|---|---|---|---|---|%n"
-                            .formatted(runbook, version));
-            for (String step : CrashResults.steps(runbook)) {
-                String[] words = step.split("/");
-                page.append("| `%s` | `%s` |".formatted(words[0], words[1]));
-                for (String moment : MOMENTS) {
-                    page.append(" %d + %d |"
-                            .formatted(
-                                    count(of(lines, Store.H2), moment, runbook + "/" + step),
-                                    count(of(lines, Store.POSTGRESQL), moment, runbook + "/" + step)));
-                }
-                page.append('\n');
+            for (String runbook : fleet.runbooks()) {
+                stepRows.add(best(
+                        page,
+                        "| `%s` |".formatted(runbook),
+                        " | | | | not run | no |",
+                        passedByVersion.values().stream().flatMap(lines -> stepCells(runbook, lines).stream())));
             }
-            page.append('\n');
+            for (Store store : Store.values()) {
+                randomRows.add(best(
+                        page,
+                        "| %s, %s |".formatted(STACKS.get(fleet), SETUPS.get(store)),
+                        " | | | not run | no |",
+                        passedByVersion.values().stream().flatMap(lines -> randomCells(fleet, store, lines).stream())));
+            }
         }
-        long incompleteCells =
-                missingKills(fleet, lines).filter(kills -> kills > 0).count();
-        page.append(
-                incompleteCells == 0
-                        ? "Each cell of these tables counts at least three.\n\n"
-                        : "%d cells of these tables count less than three: this part is not complete.%n%n"
-                                .formatted(incompleteCells));
+        return TEMPLATE.formatted(String.join("\n", stepRows), String.join("\n", randomRows), failures(page, results));
     }
 
-    private static void appendRandomKills(StringBuilder page, List<Line> random) {
-        page.append(
-                """
-                | | engines killed | runs that were in a step then | slowest take-over |
-                |---|---|---|---|
-                """);
-        for (Store store : Store.values()) {
-            List<Line> lines = of(random, store);
-            long slowest = lines.stream().mapToLong(Line::slowestTakeOver).max().orElse(0);
-            page.append("| %s | %d | %d | %s |%n"
-                    .formatted(
-                            Map.of(
-                                            Store.H2, "one engine on an H2 file",
-                                            Store.POSTGRESQL, "one engine on PostgreSQL",
-                                            Store.TWO_ENGINES, "one of two engines on PostgreSQL")
-                                    .get(store),
-                            enginesKilled(lines),
-                            lines.stream()
-                                    .mapToInt(line -> line.killed().size())
-                                    .sum(),
-                            slowest == 0 ? "" : "%.1f s".formatted(slowest / 1000.0)));
-        }
-        page.append("%nSteps that these kills interrupted, with counts:%n%n".formatted());
-        Map<String, Integer> killsByStep = new TreeMap<>();
-        random.stream()
-                .flatMap(line -> line.killed().stream())
-                .forEach(step -> killsByStep.merge(step, 1, Integer::sum));
-        killsByStep.forEach((step, times) -> page.append("* `%s`: %d%n".formatted(step, times)));
+    /** Returns the newest complete row with this first cell, or else the newest row. */
+    private static String best(String page, String firstCell, String notRun, Stream<String> newerCells) {
+        Stream<String> written = page.lines().filter(row -> row.startsWith(firstCell));
+        return Stream.concat(written, newerCells.map(firstCell::concat))
+                .reduce((older, newer) -> older.endsWith(COMPLETE) && !newer.endsWith(COMPLETE) ? older : newer)
+                .orElse(firstCell + notRun);
     }
 
-    private static void appendTotals(StringBuilder page, List<Line> all, String currentVersion) {
-        page.append(
-                """
-
-                ## In all
-
-                | version | voyages | engines killed | voyages that went wrong |
-                |---|---|---|---|
-                """);
-        for (String version : all.stream().map(Line::version).distinct().toList()) {
-            List<Line> lines =
-                    all.stream().filter(line -> line.version().equals(version)).toList();
-            page.append("| `%s`%s | %d | %d | %d |%n"
-                    .formatted(
-                            version,
-                            version.equals(currentVersion) ? ", today's" : "",
-                            lines.size(),
-                            enginesKilled(lines),
-                            lines.size() - faultlessLines(all, version).size()));
+    private static Optional<String> stepCells(String runbook, List<Line> lines) {
+        List<String> steps = CrashResults.steps(runbook);
+        StringBuilder cells = new StringBuilder(" " + steps.size() + " |");
+        boolean complete = true;
+        long total = 0;
+        for (String moment : MOMENTS) {
+            long kills = 0;
+            for (String step : steps) {
+                long atStep = kills(lines, moment, runbook + "/" + step);
+                complete &= atStep >= MIN_KILLS_PER_MOMENT;
+                kills += atStep;
+            }
+            cells.append(" ").append(kills).append(" |");
+            total += kills;
         }
-        List<Line> bad = all.stream().filter(line -> !line.faults().isEmpty()).toList();
-        page.append(
-                bad.isEmpty()
-                        ? "\nNo act was done twice, no run was lost, none was stuck.\n"
-                        : "\nWhat went wrong:\n\n");
-        bad.forEach(line -> page.append("* `%s`, %s, %d engines killed: %s%n"
-                .formatted(line.version(), line.voyage(), line.deaths(), String.join("; ", line.faults()))));
+        return total == 0 ? Optional.empty() : Optional.of(cells + lastCells(lines, complete));
     }
 
-    private static long count(List<Line> lines, String moment, String step) {
+    private static long kills(List<Line> lines, String moment, String step) {
         return lines.stream()
                 .filter(line -> line.moment().equals(moment))
                 .flatMap(line -> line.killed().stream())
                 .filter(step::equals)
                 .count();
+    }
+
+    private static Optional<String> randomCells(Fleet fleet, Store store, List<Line> lines) {
+        List<Line> random = lines.stream()
+                .filter(line -> line.store() == store && line.voyage().startsWith(fleet.voyage("random")))
+                .toList();
+        if (random.isEmpty()) {
+            return Optional.empty();
+        }
+        int kills = random.stream().mapToInt(Line::deaths).sum();
+        int interrupted = random.stream().mapToInt(line -> line.killed().size()).sum();
+        long slowestMillis =
+                random.stream().mapToLong(Line::slowestTakeOver).max().orElseThrow();
+        String slowest = slowestMillis == 0 ? "" : "%d ms ".formatted(slowestMillis);
+        return Optional.of(" %d | %d | %s|".formatted(kills, interrupted, slowest)
+                + lastCells(random, kills >= MIN_RANDOM_KILLS.get(store)));
+    }
+
+    private static String lastCells(List<Line> lines, boolean complete) {
+        return " `%s` %s".formatted(lines.get(0).version(), complete ? COMPLETE : "| no |");
+    }
+
+    private static String failures(String page, List<Line> results) {
+        List<String> failures = new ArrayList<>(
+                page.lines().filter(row -> row.startsWith(FAILURE)).toList());
+        for (Line line : results) {
+            String start = "%s`%s`".formatted(FAILURE, line.voyage());
+            failures.removeIf(row -> row.startsWith(start));
+            if (!line.faults().isEmpty()) {
+                String faults = String.join("; ", line.faults()).replace('\n', ' ');
+                failures.add("%s in version `%s`: %s".formatted(start, line.version(), faults));
+            }
+        }
+        return failures.isEmpty() ? "No test failed when it last ran." : String.join("\n", failures);
     }
 }

@@ -30,7 +30,7 @@ import org.camunda.bpm.model.bpmn.instance.SubProcess;
  */
 final class CrashResults {
 
-    private static final Path FILE = Path.of("docs/crash-matrix.jsonl");
+    private static final Path FILE = Path.of("target/crash-matrix.jsonl");
 
     /** The pages send no commands, so results stay valid when they change. */
     private static final List<Path> PAGES = List.of(
@@ -140,10 +140,6 @@ final class CrashResults {
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every JDK has SHA-256", e);
         }
-    }
-
-    String version() {
-        return version;
     }
 
     /** Returns the steps of a runbook and its phases as {@code PROCESS/STEP}, in the order of the diagrams. */

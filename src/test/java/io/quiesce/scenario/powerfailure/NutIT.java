@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/power-failure.md} with the real Network UPS Tools. */
+/** Follows {@code docs/how-to/power-failure.md} with the real Network UPS Tools. */
 @Tag("matrix")
 @Tag("ci")
 class NutIT extends PowerScenarioIT {
