@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
+import io.quiesce.steps.support.ApplicationCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,6 @@ class PlanInBrowserIT extends DrawnScenarioIT {
     private void seesTheEdit() {
         pages.sees(By.cssSelector(".plan-steps .plan-added"), "Leave a note");
         pages.reads(By.cssSelector(".plan-steps .plan-added pre"), COMMAND);
-        pages.sees(By.cssSelector(".plan-findings"), "The application ledger runs on db-1");
+        pages.sees(By.cssSelector(".plan-findings"), ApplicationCode.RUNS.text("ledger", "db-1"));
     }
 }

@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.hosts.HostCode;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -264,8 +266,8 @@ class CephDecisionsIT extends CephScenarioIT {
         hosts.fault("ce-2", "clock-skew", Map.of("seconds", 300));
         run.approve();
 
-        assertThat(run.shown("Task_ApprovePlan", "planView").toString())
-                .contains("agreedBy", "The clock is off by at least");
+        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("agreedBy");
+        ShownFindings.of(run).assertHas(HostCode.CLOCK_SKEW);
         run.decide("approver", "Task_ApprovePlan", "reject");
         assertEnd(run, "End_PlanWasRejected");
         assertThat(hosts.effects()).isEmpty();

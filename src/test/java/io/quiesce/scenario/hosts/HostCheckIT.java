@@ -10,6 +10,8 @@ import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.support.LeaveOutCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +98,7 @@ class HostCheckIT extends ScenarioIT {
         LabHosts lab = fresh("hosts-lab");
         Map<String, Object> start = Map.of("cluster", "hosts-lab", "reason", "new disks");
         Run run = start("hosts-shutdown", Run.with(start, "leaveOut", "db-1"));
-        assertThat(run.shown("Task_ApprovePlan", "planView").asText()).contains("It stays as it is");
+        ShownFindings.of(run).assertHas(LeaveOutCode.NODE_UP);
         powerCycle(lab, "hosts-lab", List.of("db-2"));
 
         run.approve();
@@ -105,9 +107,7 @@ class HostCheckIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_HostsAreOff");
         assertThat(lab.off()).containsExactly("db-2");
         Run next = start("hosts-shutdown", Run.with(start, "leaveOut", "db-2"));
-        assertThat(next.shown("Task_ApprovePlan", "planView").asText())
-                .contains("This node is left out, and it is off")
-                .doesNotContain("It stays as it is");
+        ShownFindings.of(next).assertHas(LeaveOutCode.NODE_OFF).assertLacks(LeaveOutCode.NODE_UP);
         next.decide("operator", "Task_ApprovePlan", "reject");
         next.end();
     }

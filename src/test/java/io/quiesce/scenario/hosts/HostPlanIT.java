@@ -2,8 +2,12 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.hosts.BmcCode;
+import io.quiesce.steps.support.ApplicationCode;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -23,21 +27,19 @@ class HostPlanIT extends ScenarioIT {
         jdbc.sql("delete from drawn_record where root_id = 'earlier'").update();
     }
 
-    private String plan(String runbook) {
+    private ShownFindings findings(String runbook) {
         Run run = start(runbook, Map.of("cluster", cluster(), "reason", "power work"));
-        String plan = run.shown("Task_ApprovePlan", "planView").toString();
+        ShownFindings findings = ShownFindings.of(run);
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
-        return plan;
+        return findings;
     }
 
     @Test
     void namesPowerControlsThatAreSilentBeforeAShutdown() {
         hosts.fault("ce-4", "bmc-dead", Map.of());
 
-        assertThat(plan("ceph-shutdown"))
-                .contains("tells nothing", "nor switch it on again")
-                .doesNotContain("Quiesce itself runs on this node");
+        findings("ceph-shutdown").assertHas(BmcCode.SILENT_BEFORE_SHUTDOWN).assertLacks(IdentityCode.ENGINE_HOST);
     }
 
     @Test
@@ -51,6 +53,6 @@ class HostPlanIT extends ScenarioIT {
                          "halted": [{"node": "ce-c1", "application": "ledger"}]}""")
                 .update();
 
-        assertThat(plan("ceph-restart")).contains("Earlier runs have halted ledger on ce-c1.");
+        findings("ceph-restart").assertHas(ApplicationCode.STILL_HALTED, "ledger on ce-c1");
     }
 }

@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.support.ApplicationCode;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,8 +56,7 @@ class HostsIT extends ScenarioIT {
     @Test
     void theApplicationStopsThenTheHostsGoOffAndAllComesBack() {
         Run shutdown = start("hosts-shutdown", ALL);
-        assertThat(shutdown.shown("Task_ApprovePlan", "planView").toString())
-                .contains("The application ledger runs on db-1.");
+        ShownFindings.of(shutdown).assertHas(ApplicationCode.RUNS, "ledger", "db-1");
         shutdown.approve();
         assertEnd(shutdown, "End_HostsAreOff");
 
@@ -161,7 +163,7 @@ class HostsIT extends ScenarioIT {
         hosts.fault("db-2", "clock-skew", Map.of("seconds", 300));
         run.approve();
 
-        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("The clock is off by at least");
+        ShownFindings.of(run).assertHas(HostCode.CLOCK_SKEW);
         run.decide("approver", "Task_ApprovePlan", "reject");
         assertEnd(run, "End_PlanWasRejected");
         assertThat(hosts.effects()).isEmpty();

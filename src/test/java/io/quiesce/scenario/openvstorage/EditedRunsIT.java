@@ -3,8 +3,11 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.openvstorage.shutdown.VPoolCode;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.support.LeaveOutCode;
 import java.time.Duration;
 import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
@@ -64,8 +67,10 @@ class EditedRunsIT extends ScenarioIT {
         String approval = question(run);
 
         assertThat(run.shown(approval, "planView").asText())
-                .contains(": sync (after: Recheck plan if old; in parallel: branch 2 of 2 from 'Fork_")
-                .contains("This vPool is left out", "This node is left out");
+                .contains(": sync (after: Recheck plan if old; in parallel: branch 2 of 2 from 'Fork_");
+        new ShownFindings(run.shown(approval, "planView").asText())
+                .assertHas(VPoolCode.LEFT_OUT)
+                .assertHas(LeaveOutCode.NODE_UP);
         assertThat(run.answer("operator", approval, Map.of("decision", "approve"))
                         .body()
                         .toString())

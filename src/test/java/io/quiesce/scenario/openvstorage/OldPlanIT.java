@@ -2,9 +2,11 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +35,8 @@ class OldPlanIT extends ScenarioIT {
         run.approve();
 
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())
-                .contains("\"agreedBy\":\"operator\"", "will not be done any more", "The node is off already");
+                .contains("\"agreedBy\":\"operator\"", "will not be done any more");
+        ShownFindings.of(run).assertHas(ShutdownCode.OFF_ALREADY);
         assertThat(hosts.effects("vm stopped")).isEmpty();
 
         clock.putForward(Duration.ofMinutes(16));

@@ -1,13 +1,17 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.openvstorage.restart.RestartCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.hosts.BmcCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +119,8 @@ class PowerOnIT extends ScenarioIT {
 
         JsonNode plan = run.shown("Task_ApprovePlan", "planView");
 
-        assertThat(plan.toString()).contains("needs consent", "no record of a shutdown", "switch on and wait");
+        assertThat(plan.toString()).contains("needs consent", "switch on and wait");
+        ShownFindings.of(run).assertHas(RestartCode.NO_RECORD);
         run.approve();
         assertComesBack(run);
         assertThat(hosts.effects("vm started")).isEmpty();
@@ -201,8 +206,7 @@ class PowerOnIT extends ScenarioIT {
         hosts.fault(NODE, "does-not-boot", Map.of());
         hosts.power(NODE, "off");
         Run run = start("open-vstorage-restart", RESTART);
-        assertThat(run.shown("Task_ApprovePlan", "planView").asText())
-                .contains("Nothing proves yet that the controllers of ovs-e1 are their own.");
+        ShownFindings.of(run).assertHas(BmcCode.UNPROVED, "ovs-e1", ANY);
         run.approve();
         decide(run, "force-off");
         run.decide("approver", "Task_ConfirmForce", "confirm");

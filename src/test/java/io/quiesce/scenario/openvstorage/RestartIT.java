@@ -1,11 +1,15 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.openvstorage.restart.RestartCode;
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,8 +100,8 @@ class RestartIT extends ScenarioIT {
 
         Run run = start(RESTART, Map.of("cluster", LabHosts.CLUSTER, "reason", "the work was called off"));
         assertThat(run.shown("Task_ApprovePlan", "planView").asText())
-                .contains("start the virtual machines again", "by operator, which was broken off", "web01")
-                .doesNotContain("no record of a shutdown");
+                .contains("start the virtual machines again", "by operator, which was broken off", "web01");
+        ShownFindings.of(run).assertLacks(RestartCode.NO_RECORD);
         run.approve();
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
@@ -110,7 +114,7 @@ class RestartIT extends ScenarioIT {
         byHand("ovs-e1", "virsh destroy web01");
         hosts.power("ovs-e2", "off");
         Run down = start(SHUT_DOWN, SHUTDOWN);
-        assertThat(down.shown("Task_ApprovePlan", "planView").asText()).contains("The node is off already");
+        ShownFindings.of(down).assertHas(ShutdownCode.OFF_ALREADY);
         down.approve();
         // the volumes of the node that is off cannot be flushed
         down.decide("operator", "Task_ResolveFailure", "skip");
@@ -180,8 +184,7 @@ class RestartIT extends ScenarioIT {
 
         Run again = start(RESTART, Map.of("cluster", LabHosts.CLUSTER, "reason", "once more"));
 
-        assertThat(again.shown("Task_ApprovePlan", "planView").asText())
-                .contains("was restored before", "a restart of operator");
+        ShownFindings.of(again).assertHas(RestartCode.RESTORED_BEFORE, ANY + "a restart of operator" + ANY);
         again.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(again.end()).isEqualTo("End_RestartWasAbandoned");
     }

@@ -1,13 +1,16 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.openvstorage.shutdown.ServerCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
+import io.quiesce.scenario.ShownFindings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +95,9 @@ class StopServerIT extends ScenarioIT {
         Run run = start(STOP, Run.with(startValues("ovs-e1"), "vms", "refuse"));
 
         assertThat(run.end()).isEqualTo("End_ServerWasKeptOnline");
-        assertThat(run.variable("keptOnline")).contains("2 virtual machines run here", "web01");
+        assertThat(run.variable("keptOnline"))
+                .containsPattern(ShownFindings.sentence(ServerCode.VMS_RUN, List.of(ANY, ANY)))
+                .contains("web01");
         assertThat(hosts.off()).isEmpty();
         assertThat(stoppedMachines()).isEmpty();
     }
@@ -215,7 +220,7 @@ class StopServerIT extends ScenarioIT {
         Run run = start(STOP, startValues("ovs-b1"));
 
         assertThat(run.end()).isEqualTo("End_ServerWasKeptOnline");
-        assertThat(run.variable("keptOnline")).contains("backend node");
+        assertThat(run.variable("keptOnline")).contains(ServerCode.BACKEND_NODE.text());
         assertThat(hosts.off()).isEmpty();
     }
 }

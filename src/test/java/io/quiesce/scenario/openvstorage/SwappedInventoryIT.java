@@ -1,14 +1,18 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.engines.Forked;
+import io.quiesce.steps.hosts.BmcCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,11 +105,11 @@ class SwappedInventoryIT {
         Run stop = start(STOP, startValues("ovs-lab-systemd", "os-e1"));
         assertThat(stop.end()).isEqualTo("End_ServerWasKeptOnline");
         assertThat(stop.variable("keptOnline"))
-                .contains("The machine at this address calls itself os-m3", "os-m3: The machine at");
+                .containsPattern(ShownFindings.sentence(IdentityCode.NAME_OF_OTHER_NODE, "os-m3" + ANY, "os-m3"))
+                .containsPattern("os-m3: " + ShownFindings.sentence(IdentityCode.NAME_OF_OTHER_NODE, ANY, ANY));
 
         Run leave = start("vxvm-clean-leave", startValues("vx-lab", "vx-3"));
-        assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
-                .contains("blocks", "The machine at this address calls itself vx-4");
+        ShownFindings.of(leave).assertBlocks(IdentityCode.NAME_OF_OTHER_NODE, "vx-4" + ANY, "vx-4");
         assertThat(leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve", "comment", "go"))
                         .ok())
                 .isFalse();
@@ -119,13 +123,14 @@ class SwappedInventoryIT {
         startWith(swap(inventory(), "ovs-e1", "ovs-m1", CONTROLLER));
 
         Run stop = start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1"));
-        assertThat(stop.shown("Task_ApprovePlan", "planView").asText())
-                .contains("needs consent", "belongs to ovs-m1", "belongs to ovs-e1");
+        assertThat(stop.shown("Task_ApprovePlan", "planView").asText()).contains("needs consent");
+        ShownFindings.of(stop)
+                .assertHas(BmcCode.CANNOT_TELL_OFF, ANY, "ovs-m1")
+                .assertHas(BmcCode.CANNOT_TELL_OFF, ANY, "ovs-e1");
         approveThenAbandonAsPowerStaysOn(stop, hosts);
         Run restart = start(RESTART, restartValues());
 
-        assertBlocked(
-                restart, "ovs-m1 answers, and the controller at https://127.0.0.1:", "is the controller of ovs-e1");
+        assertBlocked(restart, "ovs-e1");
         assertThat(hosts.cutOff()).isEmpty();
         assertThat(hosts.off()).containsExactly("ovs-e1");
     }
@@ -139,10 +144,7 @@ class SwappedInventoryIT {
         approveThenAbandonAsPowerStaysOn(start(STOP, startValues(LabHosts.CLUSTER, "ovs-e1")), hosts);
         Run restart = start(RESTART, restartValues());
 
-        assertBlocked(
-                restart,
-                "ovs-m1 answers, and the controller at https://127.0.0.1:",
-                "the controller of another machine");
+        assertBlocked(restart, "");
         assertThat(hosts.cutOff()).isEmpty();
         assertThat(hosts.off()).containsExactly("ovs-e1");
     }
@@ -164,10 +166,9 @@ class SwappedInventoryIT {
                 .ok());
     }
 
-    private static void assertBlocked(Run restart, String... why) {
-        assertThat(restart.shown("Task_ApprovePlan", "planView").asText())
-                .contains("blocks")
-                .contains(why);
+    /** @param owner the node to which the BMC of ovs-m1 really belongs; empty if that is unknown */
+    private static void assertBlocked(Run restart, String owner) {
+        ShownFindings.of(restart).assertBlocks(BmcCode.CONTRADICTED, "ovs-m1", "https://127.0.0.1:" + ANY, owner);
         assertThat(restart.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve", "comment", "go"))
                         .ok())
                 .isFalse();

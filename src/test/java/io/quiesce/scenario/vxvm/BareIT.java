@@ -7,6 +7,9 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.JoinCode;
+import io.quiesce.vxvm.plan.LeaveCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -42,7 +45,8 @@ class BareIT extends VxScenarioIT {
     void aNodeLeavesAndComesBackWithItsMountAndItsApplication() {
         Run leave = start(LEAVE, of("vb-2"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
-                .contains("needs consent", "One member is left afterwards", "unmount /data", "halt batch");
+                .contains("needs consent", "unmount /data", "halt batch");
+        ShownFindings.of(leave).assertHas(LeaveCode.ONE_SURVIVOR);
         leave.approve();
 
         assertEnd(leave, "End_NodeHasLeftCleanly");
@@ -86,8 +90,8 @@ class BareIT extends VxScenarioIT {
         awaitEffect("joined cluster");
         rejoin.approve();
 
-        assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText())
-                .contains("new finding", "The node is a member already.");
+        assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText()).contains("new finding");
+        ShownFindings.of(rejoin).assertBlocks(JoinCode.MEMBER_ALREADY);
         rejoin.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(rejoin, "End_PlanWasRejected");
     }
@@ -115,7 +119,7 @@ class BareIT extends VxScenarioIT {
         Desk.Answer answer = leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
 
         assertThat(answer.status()).isNotEqualTo(204);
-        assertThat(answer.message()).contains("vb-1: The node is the last member");
+        assertThat(answer.message()).contains("vb-1: " + LeaveCode.LAST_MEMBER.text());
         leave.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(leave, "End_PlanWasRejected");
         assertThat(happened("left cluster")).containsExactly("vb-2");

@@ -3,9 +3,14 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.plan.FindingCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.CvmCode;
+import io.quiesce.vxvm.plan.LeaveCode;
+import io.quiesce.vxvm.plan.OpenVolumeCode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -376,24 +381,24 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
     // Blocked plans
 
-    /** A fault that blocks the plan, with its node and part of the refusal message. */
+    /** A fault that blocks the plan, with its node and the code of its finding. */
     enum Obstacle {
-        NO_CONFIGURATION("vb-2", "vxconfigd-disabled", Map.of(), "vxconfigd is disabled"),
-        SERVICEGUARD("vb-2", "serviceguard", Map.of(), "Serviceguard controls CVM"),
-        SILENT_MEMBER("vb-1", "unreachable", Map.of(), "could not be looked at"),
-        SILENT_NODE("vb-2", "unreachable", Map.of(), "could not be looked at"),
-        OTHER_RECONFIGURATION("vb-1", "other-reconfiguration", UNTIL_SWITCHED_OFF, "not quiet");
+        NO_CONFIGURATION("vb-2", "vxconfigd-disabled", Map.of(), CvmCode.CONFIGD_DISABLED),
+        SERVICEGUARD("vb-2", "serviceguard", Map.of(), LeaveCode.SERVICEGUARD),
+        SILENT_MEMBER("vb-1", "unreachable", Map.of(), CvmCode.MEMBER_IS_SILENT),
+        SILENT_NODE("vb-2", "unreachable", Map.of(), CvmCode.NODE_IS_SILENT),
+        OTHER_RECONFIGURATION("vb-1", "other-reconfiguration", UNTIL_SWITCHED_OFF, CvmCode.NOT_QUIET);
 
         private final String node;
         private final String fault;
         private final Map<String, Object> parameters;
-        private final String sentence;
+        private final FindingCode code;
 
-        Obstacle(String node, String fault, Map<String, Object> parameters, String sentence) {
+        Obstacle(String node, String fault, Map<String, Object> parameters, FindingCode code) {
             this.node = node;
             this.fault = fault;
             this.parameters = parameters;
-            this.sentence = sentence;
+            this.code = code;
         }
     }
 
@@ -417,7 +422,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         hosts.fault(obstacle.node, obstacle.fault, obstacle.parameters);
         Run run = start(LEAVE, of("vb-2"));
 
-        assertRefused(run, obstacle.sentence);
+        assertRefused(run, obstacle.code);
 
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(run, "End_PlanWasRejected");
@@ -425,10 +430,11 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         assertThat(hosts.effects()).isEmpty();
     }
 
-    private static void assertRefused(Run run, String sentence) {
+    private static void assertRefused(Run run, FindingCode code) {
         Desk.Answer answer = run.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
         assertThat(answer.status()).as(answer.body().toString()).isGreaterThanOrEqualTo(400);
-        assertThat(answer.message()).contains("cannot be approved while something blocks it", sentence);
+        assertThat(answer.message()).contains("cannot be approved while something blocks it");
+        ShownFindings.of(run).assertRefusedFor(code, answer);
         assertThat(run.tasks()).containsExactly("Task_ApprovePlan");
     }
 
@@ -438,12 +444,12 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         assertEnd(leaving("vb-2"), "End_NodeHasLeftCleanly");
 
         Run again = start(LEAVE, of("vb-2"));
-        assertRefused(again, "there is nothing that it could leave");
+        assertRefused(again, LeaveCode.NOT_A_MEMBER);
         again.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(again, "End_PlanWasRejected");
 
         Run last = start(LEAVE, of("vb-1"));
-        assertRefused(last, "The node is the last member");
+        assertRefused(last, LeaveCode.LAST_MEMBER);
         assertAskedOnce("vb-2");
     }
 
@@ -467,7 +473,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     void aFileSystemIsNotUnmountedWhileItIsExported() {
         hosts.fault("vb-2", "nfs-export", Map.of("mount", "/data"));
         Run run = start(LEAVE, of("vb-2"));
-        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("unexport it while the run drains");
+        ShownFindings.of(run).assertHas(OpenVolumeCode.HELD_BY_EXPORT);
         run.approve();
 
         awaitSample(run, "volumes", "NFS");

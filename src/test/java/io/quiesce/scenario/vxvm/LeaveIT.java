@@ -1,9 +1,12 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.OpenVolumeCode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -97,7 +100,8 @@ class LeaveIT extends VxScenarioIT {
     void nothingIsTouchedIfThePlanIsRejected() {
         Run leave = start(LEAVE, of("vx-3"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
-                .contains("You accept this", "A program uses the volume: pid ", "(oracle, user oracle)");
+                .contains("You accept this", "(oracle, user oracle)");
+        ShownFindings.of(leave).assertHas(OpenVolumeCode.USED_BY_PROGRAMS, "pid " + ANY);
 
         leave.decide("operator", "Task_ApprovePlan", "reject");
 

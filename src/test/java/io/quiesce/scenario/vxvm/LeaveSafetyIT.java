@@ -3,8 +3,14 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.plan.FindingCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.CvmCode;
+import io.quiesce.vxvm.plan.LeaveCode;
+import io.quiesce.vxvm.plan.OpenVolumeCode;
+import io.quiesce.vxvm.vcs.VcsCode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -96,23 +102,23 @@ class LeaveSafetyIT extends VxScenarioIT {
 
     // Blocked plans
 
-    /** A fault that blocks the plan, with part of the refusal message. */
+    /** A fault that blocks the plan, with the code of its finding. */
     enum Obstacle {
-        UNKNOWN_OPENER("unmanaged-opener", Map.of("volume", "rawdg/rawvol"), "kernel opener unknown"),
-        FROZEN_GROUP("frozen-group", Map.of("group", "ora_mnt"), "runs here and is frozen"),
-        FROZEN_CVM("frozen-group", Map.of("group", "cvm"), "The group has to go offline and is frozen"),
-        ADMIN_WAIT("admin-wait", Map.of("resource", "weblogs_mnt"), "VCS has given up on this resource"),
-        NO_CONFIGURATION("vxconfigd-disabled", Map.of(), "vxconfigd is disabled"),
-        SERVICEGUARD("serviceguard", Map.of(), "Serviceguard controls CVM");
+        UNKNOWN_OPENER("unmanaged-opener", Map.of("volume", "rawdg/rawvol"), OpenVolumeCode.KERNEL_OPENER),
+        FROZEN_GROUP("frozen-group", Map.of("group", "ora_mnt"), VcsCode.FROZEN),
+        FROZEN_CVM("frozen-group", Map.of("group", "cvm"), VcsCode.CVM_FROZEN),
+        ADMIN_WAIT("admin-wait", Map.of("resource", "weblogs_mnt"), VcsCode.GIVEN_UP),
+        NO_CONFIGURATION("vxconfigd-disabled", Map.of(), CvmCode.CONFIGD_DISABLED),
+        SERVICEGUARD("serviceguard", Map.of(), LeaveCode.SERVICEGUARD);
 
         private final String fault;
         private final Map<String, Object> parameters;
-        private final String sentence;
+        private final FindingCode code;
 
-        Obstacle(String fault, Map<String, Object> parameters, String sentence) {
+        Obstacle(String fault, Map<String, Object> parameters, FindingCode code) {
             this.fault = fault;
             this.parameters = parameters;
-            this.sentence = sentence;
+            this.code = code;
         }
     }
 
@@ -139,7 +145,8 @@ class LeaveSafetyIT extends VxScenarioIT {
         Desk.Answer answer = run.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
 
         assertThat(answer.status()).as(answer.body().toString()).isGreaterThanOrEqualTo(400);
-        assertThat(answer.message()).contains("cannot be approved while something blocks it", obstacle.sentence);
+        assertThat(answer.message()).contains("cannot be approved while something blocks it");
+        ShownFindings.of(run).assertRefusedFor(obstacle.code, answer);
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(run, "End_PlanWasRejected");
         assertNobodyWasAskedToLeave();
@@ -151,8 +158,8 @@ class LeaveSafetyIT extends VxScenarioIT {
         hosts.fault("vx-4", "checkpoint-mounted", Map.of("mount", "/oradata", "name", "nightly"));
         hosts.fault("vx-1", "engine-shutdown", Map.of("value", "PromptLocal"));
         Run run = start(LEAVE, of("vx-4"));
-        assertThat(run.shown("Task_ApprovePlan", "planView").toString())
-                .contains("EngineShutdown is PromptLocal", "/oradata_nightly");
+        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("/oradata_nightly");
+        ShownFindings.of(run).assertHas(VcsCode.ENGINE_SHUTDOWN_PROMPTS, "PromptLocal");
 
         run.approve();
 
@@ -167,7 +174,7 @@ class LeaveSafetyIT extends VxScenarioIT {
     void aMountOfVcsThatIsLockedWithAKeyOfSomebodyElseIsNotForced() {
         hosts.fault("vx-4", "mntlock", Map.of("mount", "/oradata", "key", "backup"));
         Run run = start(LEAVE, of("vx-4"));
-        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("is locked with a key");
+        ShownFindings.of(run).assertHas(OpenVolumeCode.FOREIGN_KEY, "/oradata", "");
         run.approve();
 
         assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("ora_mnt is not offline");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.JoinCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -233,7 +235,7 @@ class RejoinIT extends VxScenarioIT {
         awaitEffect("joined cluster");
 
         Run rejoin = start(REJOIN, of("vx-4"));
-        assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText()).contains("The node has joined by itself");
+        ShownFindings.of(rejoin).assertHas(JoinCode.JOINED_BY_ITSELF);
         rejoin.approve();
 
         assertEnd(rejoin, "End_NodeIsBack");
@@ -249,7 +251,7 @@ class RejoinIT extends VxScenarioIT {
         Desk.Answer answer = rejoin.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
 
         assertThat(answer.status()).isNotEqualTo(204);
-        assertThat(answer.message()).contains("vx-2: The node is a member already.");
+        assertThat(answer.message()).contains("vx-2: " + JoinCode.MEMBER_ALREADY.text());
         rejoin.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(rejoin, "End_PlanWasRejected");
         assertThat(hosts.effects()).isEmpty();
