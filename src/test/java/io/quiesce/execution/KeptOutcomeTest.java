@@ -1,7 +1,9 @@
 package io.quiesce.execution;
 
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
@@ -12,17 +14,11 @@ import org.junit.jupiter.api.Test;
 
 class KeptOutcomeTest {
 
-    private final Failure failure = new Failure(
-            "Stop services",
-            "n1",
-            "service x stop",
-            "",
-            "It did not stop.",
-            "It goes on.",
-            List.of("x", "y"),
-            List.of(),
-            List.of(),
-            List.of());
+    private final Failure failure = Failure.of(TIMED_OUT, "Stop services", "It did not stop.")
+            .onNodes(List.of("n1"))
+            .withCommand("service x stop", "")
+            .withObjects(List.of("x", "y"))
+            .skippedBy("It goes on.");
 
     @Test
     void aFailureIsReadAsItWasKept() {
@@ -41,7 +37,34 @@ class KeptOutcomeTest {
                 "output":"","text":"It did not stop.","whatSkipMeans":"It goes on.","objects":["x","y"]}}
                 """;
 
-        assertThat(KeptOutcome.read(kept).failure()).isEqualTo(failure);
+        Failure old = KeptOutcome.read(kept).failure();
+
+        assertThat(old).usingRecursiveComparison().ignoringFields("code").isEqualTo(failure);
+        assertThat(old.code()).isNull();
+    }
+
+    @Test
+    void theVariableKeepsItsFieldsBesideTheCode() {
+        JsonNode variable = Json.treeOf(failure.adding("More.")
+                .withUnclear(List.of("x"))
+                .withSilent(List.of("x"))
+                .withNotDown(List.of("n1")));
+
+        assertThat(variable.fieldNames())
+                .toIterable()
+                .containsExactly(
+                        "step",
+                        "node",
+                        "command",
+                        "output",
+                        "text",
+                        "whatSkipMeans",
+                        "objects",
+                        "unclear",
+                        "silent",
+                        "notDown",
+                        "code");
+        assertThat(variable.path("code").asText()).isEqualTo("step.timed-out");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quiesce.execution;
 
 import static io.quiesce.Runs.PATIENCE;
 import static io.quiesce.execution.Diagrams.step;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -112,7 +113,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void anOutcomeFindsItsTokenAfterAParallelBranchEnded() {
-        Hang hang = steps.hanging(Outcome.failed(Failure.of("s", "It did not work.")));
+        Hang hang = steps.hanging(Outcome.failed(Failure.of(NO_ANSWER, "s", "It did not work.")));
         steps.tell("branch ends", hang);
         BpmnModelInstance diagram = step(
                         Bpmn.createExecutableProcess("branchEnds")
@@ -293,7 +294,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void aDisturbedStepIsDoneAgainAFewTimesAndThenFails() {
-        steps.tell("disturbed", assignment -> Outcome.disturbed(Failure.of("s", "The line was cut.")));
+        steps.tell("disturbed", assignment -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut.")));
 
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("disturbed").startEvent(), "Task_Step")
@@ -314,7 +315,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
     void aStepThatWasDisturbedOnceInALongWhileIsNotGivenUp() {
         String run = start("patient", assignment -> switch (assignment.round()) {
             case 0, 1, 3, 4, 6 -> Outcome.again(Duration.ofMillis(20));
-            case 2, 5 -> Outcome.disturbed(Failure.of("s", "The line was cut."));
+            case 2, 5 -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut."));
             default -> Outcome.done();
         });
 

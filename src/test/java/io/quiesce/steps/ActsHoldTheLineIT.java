@@ -1,5 +1,8 @@
 package io.quiesce.steps;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
+import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +14,8 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.FailureAssert;
 import io.quiesce.execution.api.Step;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.lease.Lease;
@@ -111,9 +114,9 @@ class ActsHoldTheLineIT {
 
     @Test
     void noVolumeIsRestartedUnlessAPersonHasJustChosenIt() {
-        assertThatThrownBy(() -> steps.get("restartVolumes").run(assignment("restartVolumes")))
-                .isInstanceOf(StepRefused.class)
-                .hasMessage("Nobody has just chosen 'restart-volumes'.");
+        assertThatRefusal(() -> steps.get("restartVolumes").run(assignment("restartVolumes")))
+                .hasReason(NOT_CONFIRMED)
+                .mentions("restart-volumes");
         assertThat(acts).isEmpty();
     }
 
@@ -127,21 +130,13 @@ class ActsHoldTheLineIT {
 
     private void refuses(String bean) {
         acts.clear();
-        String why;
-        try {
-            why = steps.get(bean).run(assignment(bean)).toString();
-        } catch (StepRefused refused) {
-            why = refused.getMessage();
-        }
+        FailureAssert refusal = assertThatRefusal(() -> steps.get(bean).run(assignment(bean)));
         assertThat(acts).isEmpty();
-        assertThat(why)
-                .isIn(
-                        FORCED.containsKey(bean)
-                                ? List.of("Nobody chose '%s' and had it confirmed by a second person."
-                                        .formatted(FORCED.get(bean)))
-                                : List.of(
-                                        "Nobody has approved a plan of this run.",
-                                        "This run has no plan that a person could have approved."));
+        if (FORCED.containsKey(bean)) {
+            refusal.hasReason(NOT_CONFIRMED).mentions(FORCED.get(bean));
+        } else {
+            refusal.hasReason(PLAN_NOT_APPROVED);
+        }
     }
 
     private Assignment assignment(String bean) {

@@ -2,6 +2,7 @@ package io.quiesce.execution.api;
 
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a step could not do its work, for the person who decides how to continue.
@@ -19,6 +20,7 @@ import java.util.List;
  * @param silent the nodes whose silence alone caused the failure; once all answer, the step can be retried without a
  *     person. Empty if there was another cause, and in failures of earlier releases
  * @param notDown like {@code silent}, for nodes that were not down; the retry waits until all are off
+ * @param code the {@link FailureReason#code}; null in failures of earlier releases
  */
 public record Failure(
         String step,
@@ -30,7 +32,8 @@ public record Failure(
         List<String> objects,
         List<String> unclear,
         List<String> silent,
-        List<String> notDown) {
+        List<String> notDown,
+        @Nullable String code) {
 
     /** The code of the BPMN error that a failed step raises. */
     public static final String CODE = "StepFailed";
@@ -48,19 +51,19 @@ public record Failure(
     }
 
     /** A failure that concerns no particular node or command. */
-    public static Failure of(String step, String text) {
-        return new Failure(step, "", "", "", text, "", List.of(), List.of(), List.of(), List.of());
+    public static Failure of(FailureReason reason, String step, String text) {
+        return new Failure(step, "", "", "", text, "", List.of(), List.of(), List.of(), List.of(), reason.code());
     }
 
     /** Returns a copy that concerns these nodes. They are also its {@link #objects}. */
     public Failure onNodes(Collection<String> nodes) {
         String names = String.join(", ", nodes);
         return new Failure(
-                step, names, command, output, text, whatSkipMeans, List.copyOf(nodes), unclear, silent, notDown);
+                step, names, command, output, text, whatSkipMeans, List.copyOf(nodes), unclear, silent, notDown, code);
     }
 
     public Failure withCommand(String line, String printed) {
-        return new Failure(step, node, line, printed, text, whatSkipMeans, objects, unclear, silent, notDown);
+        return new Failure(step, node, line, printed, text, whatSkipMeans, objects, unclear, silent, notDown, code);
     }
 
     public Failure withObjects(List<String> names) {
@@ -68,34 +71,44 @@ public record Failure(
     }
 
     public Failure withUnclear(List<String> names) {
-        return new Failure(step, node, command, output, text, whatSkipMeans, objects, names, silent, notDown);
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, names, silent, notDown, code);
     }
 
     /** Returns a copy that marks the failed objects as silent, but only if all of them are among these nodes. */
     public Failure withSilent(Collection<String> nodes) {
         List<String> alone = nodes.containsAll(objects) ? objects : List.of();
-        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, alone, notDown);
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, alone, notDown, code);
     }
 
     /** Returns a copy whose only cause is that these nodes were not down. */
     public Failure withNotDown(List<String> nodes) {
-        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, silent, nodes);
+        return new Failure(step, node, command, output, text, whatSkipMeans, objects, unclear, silent, nodes, code);
     }
 
     /** Returns a copy with another step name and other objects. Skipping the failure skips these objects. */
     public Failure about(String name, List<String> things) {
-        return new Failure(name, node, command, output, text, whatSkipMeans, things, unclear, silent, notDown);
+        return new Failure(name, node, command, output, text, whatSkipMeans, things, unclear, silent, notDown, code);
     }
 
     /** Returns a copy with another {@link #whatSkipMeans}. */
     public Failure skippedBy(String meaning) {
-        return new Failure(step, node, command, output, text, meaning, objects, unclear, silent, notDown);
+        return new Failure(step, node, command, output, text, meaning, objects, unclear, silent, notDown, code);
     }
 
     /** Returns a copy with a sentence appended to the text. */
     public Failure adding(String sentence) {
         return new Failure(
-                step, node, command, output, text + " " + sentence, whatSkipMeans, objects, unclear, silent, notDown);
+                step,
+                node,
+                command,
+                output,
+                text + " " + sentence,
+                whatSkipMeans,
+                objects,
+                unclear,
+                silent,
+                notDown,
+                code);
     }
 
     private static String cut(String text) {

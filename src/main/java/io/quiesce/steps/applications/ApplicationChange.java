@@ -1,5 +1,12 @@
 package io.quiesce.steps.applications;
 
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
+
 import io.quiesce.basics.Durations;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
@@ -11,6 +18,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.SentChange;
 import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import java.time.Duration;
@@ -57,12 +65,13 @@ public record ApplicationChange(
     /**
      * The state on one node.
      *
+     * @param reason counts only if there is a problem
      * @param problem for the operator, without a full stop; empty unless the node is unanswered or failed
      */
-    public record Progress(State state, String problem) {
+    public record Progress(State state, FailureReason reason, String problem) {
 
         private Progress(State state) {
-            this(state, "");
+            this(state, NO_EFFECT, "");
         }
     }
 
@@ -75,7 +84,7 @@ public record ApplicationChange(
     public Progress send(Target target) {
         CommandResult result = changes.send(assignment, target, command());
         if (result instanceof NotStarted) {
-            return new Progress(State.UNANSWERED, Reading.endingText(result));
+            return new Progress(State.UNANSWERED, NOT_SENT, Reading.endingText(result));
         }
         return judge(target, Optional.of(new SentChange(result, true, Duration.ZERO)));
     }
@@ -86,11 +95,11 @@ public record ApplicationChange(
 
     private Progress judge(Target target, Optional<SentChange> sent) {
         if (sent.isPresent() && sent.get().mayStillRun()) {
-            return pending(sent.get(), notEnded(sent.get()));
+            return pending(sent.get(), TIMED_OUT, notEnded(sent.get()));
         }
         Reading<Boolean> runs = new Applications(assignment.runner()).runs(target, application);
         if (runs instanceof Reading.NotRead<Boolean> unread) {
-            return new Progress(State.UNANSWERED, unread.why());
+            return new Progress(State.UNANSWERED, NO_ANSWER, unread.why());
         }
         boolean hasEffect = runs.orElseThrow() == (verb == Verb.START);
         return sent.filter(change -> change.isOwn() || hasEffect)
@@ -102,22 +111,28 @@ public record ApplicationChange(
     private Progress judgeEnded(SentChange change, boolean hasEffect) {
         if (!(change.result() instanceof Exited exited)) {
             return new Progress(
-                    State.FAILED, "%s ended without an exit code, so its effect is unknown".formatted(label()));
+                    State.FAILED,
+                    CONNECTION_LOST,
+                    "%s ended without an exit code, so its effect is unknown".formatted(label()));
         }
         if (hasEffect && (exited.ok() || verb == Verb.START)) {
             return new Progress(State.DONE);
         }
         return exited.ok()
-                ? pending(change, "%s %s after its %s".formatted(application.name(), verb.withoutEffect, verb.noun))
+                ? pending(
+                        change,
+                        NO_EFFECT,
+                        "%s %s after its %s".formatted(application.name(), verb.withoutEffect, verb.noun))
                 : new Progress(
                         State.FAILED,
+                        UNEXPECTED_EXIT_CODE,
                         "%s %s: %s".formatted(application.name(), verb.refused, Reading.endingText(exited)));
     }
 
-    private Progress pending(SentChange change, String ifOverdue) {
+    private Progress pending(SentChange change, FailureReason reason, String ifOverdue) {
         return change.waited().compareTo(timeout()) < 0
                 ? new Progress(State.PENDING)
-                : new Progress(State.FAILED, ifOverdue);
+                : new Progress(State.FAILED, reason, ifOverdue);
     }
 
     private String notEnded(SentChange change) {

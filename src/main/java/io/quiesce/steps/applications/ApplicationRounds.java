@@ -4,13 +4,13 @@ import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.Assignment;
-import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
 /** Halts or starts one application on several nodes together, one round at a time. */
@@ -53,7 +52,7 @@ final class ApplicationRounds {
         }
 
         /** Empty if the change is done everywhere. Nobody is asked about one node while another is still awaited. */
-        Optional<Outcome> outcome(Function<Map<Target, String>, Failure> failure) {
+        Optional<Outcome> outcome(String step, String whatSkipMeans) {
             if (!where(State.PENDING).isEmpty()) {
                 return Optional.of(Outcome.again(pause));
             }
@@ -63,9 +62,10 @@ final class ApplicationRounds {
                     problems.put(target, progress.problem());
                 }
             });
-            return Optional.of(problems)
-                    .filter(any -> !any.isEmpty())
-                    .map(failure)
+            return nodes.values().stream()
+                    .filter(progress -> progress.state() != State.DONE)
+                    .findFirst()
+                    .map(first -> Failures.onNodes(first.reason(), step, problems, whatSkipMeans))
                     .map(where(State.FAILED).isEmpty() ? Outcome::disturbed : Outcome::failed);
         }
     }

@@ -9,7 +9,6 @@ import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.HaltedApplication;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
@@ -55,7 +54,7 @@ public final class HaltApplications implements Step {
         for (Application application : nodes.scope(assignment.runId()).remainingApplications()) {
             Optional<Outcome> unfinished = rounds.next(
                             assignment, Verb.HALT, application, chosen, due -> recordHalt(assignment, application, due))
-                    .outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
+                    .outcome(name(), SKIPPING);
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }

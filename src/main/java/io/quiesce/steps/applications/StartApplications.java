@@ -10,7 +10,6 @@ import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.HaltedApplication;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
@@ -84,6 +83,6 @@ public final class StartApplications implements Step {
                 round.where(State.DONE).stream()
                         .map(target -> new HaltedApplication(target.node(), application.name()))
                         .toList());
-        return round.outcome(problems -> Failures.onNodes(name(), problems, SKIPPING));
+        return round.outcome(name(), SKIPPING);
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+
 import io.quiesce.basics.Durations;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
@@ -13,6 +16,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.HeldActs;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.steps.support.CommandInputs;
@@ -26,6 +30,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -82,7 +87,7 @@ public record CommandOrder(
         List<Target> left = leaveOut.remainingTargets(targets);
         List<Target> asked = leaveOut.remainingTargets(pace.askedOn());
         if ((left.isEmpty() && !acts) || (asked.isEmpty() && !pace.askedOn().isEmpty())) {
-            throw refusal("All nodes that could answer were left out when the run was started.");
+            throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
         return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
@@ -102,12 +107,12 @@ public record CommandOrder(
         try {
             return FilledLine.of(line).with(here);
         } catch (IllegalArgumentException unusable) {
-            throw refusal(CommandInputs.lineFault(line, unusable));
+            throw refusal(INVALID_INPUT, CommandInputs.lineFault(line, unusable));
         }
     }
 
-    static StepRefused refusal(String why) {
-        return new StepRefused(Failure.of(Step.nameOf(RunCommand.class), "Nothing was sent. " + why)
+    static StepRefused refusal(FailureReason reason, String why) {
+        return new StepRefused(Failure.of(reason, Step.nameOf(RunCommand.class), "Nothing was sent. " + why)
                 .skippedBy(SKIPPING));
     }
 
@@ -194,13 +199,14 @@ public record CommandOrder(
                 .map(result -> result.getKey().node())
                 .sorted()
                 .toList();
-        return failureOn(problems)
+        Target first = Collections.min(problems.keySet());
+        return failureOn(Failures.reasonOf(Objects.requireNonNull(results.get(first))), problems)
                 .withCommand(line, String.join("\n", excerpts.values()))
                 .withUnclear(mayStillRun);
     }
 
-    Failure failureOn(Map<Target, String> problems) {
-        return Failures.onNodes(Step.nameOf(RunCommand.class), problems, SKIPPING)
+    Failure failureOn(FailureReason reason, Map<Target, String> problems) {
+        return Failures.onNodes(reason, Step.nameOf(RunCommand.class), problems, SKIPPING)
                 .withCommand(line, "");
     }
 

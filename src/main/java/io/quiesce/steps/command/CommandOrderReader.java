@@ -1,6 +1,7 @@
 package io.quiesce.steps.command;
 
-import static io.quiesce.steps.command.CommandOrder.refusal;
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
@@ -65,7 +66,9 @@ final class CommandOrderReader {
     }
 
     private static List<Target> targets(String selector, RunScope scope) {
-        scope.refusal(selector).ifPresent(CommandOrderReader::refuse);
+        scope.refusal(selector).ifPresent(why -> {
+            throw CommandOrder.refusal(NO_NODE_SELECTED, why);
+        });
         return scope.targets(scope.selectedNodes(selector));
     }
 
@@ -80,6 +83,10 @@ final class CommandOrderReader {
         }
         CommandInputs.exitCodeFault(text).ifPresent(fault -> refuse(fault + "."));
         return CommandInputs.numbers(text).collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static StepRefused refusal(String why) {
+        return CommandOrder.refusal(INVALID_INPUT, why);
     }
 
     private static void refuse(String why) {

@@ -1,6 +1,9 @@
 package io.quiesce.steps.command;
 
 import static io.quiesce.steps.command.CommandChecks.reasons;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_AFTER_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_BEFORE_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
 
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -11,6 +14,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.steps.command.CommandChecks.FailedCheck;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
@@ -176,7 +180,8 @@ final class CommandTurns {
                 return Round.again(CommandOrder.pause(waited));
             }
             if (order.expected().raises()) {
-                return Round.failed(order.failureOn(reasons(refused)).skippedBy(LEFT_ALONE));
+                return Round.failed(
+                        order.failureOn(CHECK_BEFORE_FAILED, reasons(refused)).skippedBy(LEFT_ALONE));
             }
             note("was not sent", reasons(refused));
             return endTurn(refused.keySet(), Map.of());
@@ -190,10 +195,11 @@ final class CommandTurns {
             if (!unclear.isEmpty() && waited.compareTo(order.within()) < 0) {
                 return Round.again(CommandOrder.pause(waited));
             }
+            FailureReason reason = unclear.isEmpty() ? UNREADABLE_ANSWER : CHECK_AFTER_FAILED;
             good.keySet().removeAll(unclear.keySet());
             Map<String, List<String>> answers = answers(good, unclear);
             if (order.expected().raises() && !unclear.isEmpty()) {
-                return failed(results.keySet(), order.failureOn(unclear));
+                return failed(results.keySet(), order.failureOn(reason, unclear));
             }
             unclear.putAll(bad);
             note("did not end as expected", unclear);

@@ -1,5 +1,7 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.steps.support.StepFailureReason.ANSWERS_DIFFER;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
@@ -80,6 +82,6 @@ final class DrawnCommand {
                         target, "it answered '%s', and the nodes do not agree".formatted(String.join(" ", answer)));
             }
         }
-        return order.failureOn(problems);
+        return order.failureOn(ANSWERS_DIFFER, problems);
     }
 }

@@ -1,5 +1,10 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.steps.support.StepFailureReason.ERROR_OUTPUT;
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
+
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
@@ -11,6 +16,7 @@ import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
@@ -174,7 +180,7 @@ final class SampleCommand implements Step {
     }
 
     private static StepRefused refusal(String line, String why) {
-        return new StepRefused(Failure.of(PHASE_NAME, "Nothing was sent. " + why)
+        return new StepRefused(Failure.of(INVALID_INPUT, PHASE_NAME, "Nothing was sent. " + why)
                 .withCommand(line, "")
                 .skippedBy(SKIPPING));
     }
@@ -216,18 +222,19 @@ final class SampleCommand implements Step {
             try {
                 return OutstandingWork.of(assignment.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
             } catch (IllegalArgumentException unreadable) {
-                throw new StepRefused(failure(Map.of(target, String.valueOf(unreadable.getMessage()))));
+                throw new StepRefused(
+                        failure(UNREADABLE_ANSWER, Map.of(target, String.valueOf(unreadable.getMessage()))));
             }
         }
 
         Outcome outcome(int nodeCount) {
             if (left.isEmpty() || (asksEvery() && !silent.isEmpty())) {
-                return Outcome.disturbed(failure(silent));
+                return Outcome.disturbed(failure(NO_ANSWER, silent));
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
             if (total == 0 && !withErrorOutput.isEmpty() && assignment.inputs().containsKey("errorOutput")) {
-                return Outcome.disturbed(failure(withErrorOutput));
+                return Outcome.disturbed(failure(ERROR_OUTPUT, withErrorOutput));
             }
             if (total == 0) {
                 noteDoubts(nodeCount);
@@ -262,8 +269,8 @@ final class SampleCommand implements Step {
                             .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
         }
 
-        private Failure failure(Map<Target, String> why) {
-            return Failures.onNodes(PHASE_NAME, why, SKIPPING).withCommand(line(), "");
+        private Failure failure(FailureReason reason, Map<Target, String> why) {
+            return Failures.onNodes(reason, PHASE_NAME, why, SKIPPING).withCommand(line(), "");
         }
 
         private String line() {

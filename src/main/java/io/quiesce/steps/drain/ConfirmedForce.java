@@ -1,5 +1,7 @@
 package io.quiesce.steps.drain;
 
+import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
+
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepRefused;
@@ -20,8 +22,8 @@ public final class ConfirmedForce {
         String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
         return decisions
                 .confirmed(assignment.runId(), choice)
-                .orElseThrow(() ->
-                        new StepRefused(Failure.of(assignment.step(), text).skippedBy("Nothing is forced.")))
+                .orElseThrow(() -> new StepRefused(
+                        Failure.of(NOT_CONFIRMED, assignment.step(), text).skippedBy("Nothing is forced.")))
                 .objects();
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.steps.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_REBOOT;
+
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
@@ -119,7 +121,7 @@ public final class Reboots {
                                 + " there may be running again, and the reason for the run may have passed. Check the cluster."
                                 + " Retry to go on with the approved plan, or abandon the run.")
                         .formatted(Naming.firstFew(nodes, MAX_NAMED), Naming.verb(nodes.size(), "has", "have"));
-        return Failure.of(STEP, text)
+        return Failure.of(UNEXPECTED_REBOOT, STEP, text)
                 .onNodes(nodes)
                 .withObjects(rebooted.stream().map(Reboots::object).toList())
                 .skippedBy("Nothing can be skipped here.");

@@ -1,5 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
@@ -88,6 +90,7 @@ final class ApprovalGuard implements ActGuard {
         private synchronized void checkChange() {
             if (!mayChange && awaitsApproval(assignment.runId())) {
                 throw ApprovedPlan.refusal(
+                        PLAN_NOT_APPROVED,
                         "This step would change a host, but the runbook has an approval and nobody has given it yet. "
                                 + "The change was not sent. Draw the step after the approval.");
             }

@@ -1,5 +1,8 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.PlannedActs;
@@ -51,7 +54,8 @@ public final class AnyPlan implements PlannedActs {
                 .map(StoredPlan::survey)
                 .map(surveys::get)
                 .<Surveyed>map(survey -> approved.of(runId, survey.plan()))
-                .orElseThrow(() -> ApprovedPlan.refusal("This run has no plan that a person could have approved."));
+                .orElseThrow(() -> ApprovedPlan.refusal(
+                        PLAN_NOT_APPROVED, "This run has no plan that a person could have approved."));
     }
 
     /**
@@ -97,6 +101,7 @@ public final class AnyPlan implements PlannedActs {
                     .map(row -> ": %s, on %s".formatted(row.what(), row.where()))
                     .orElse("");
             throw ApprovedPlan.refusal(
+                    NOT_IN_PLAN,
                     "The approved plan does not have what this step is about to do%s. Nothing was sent."
                             .formatted(detail));
         }

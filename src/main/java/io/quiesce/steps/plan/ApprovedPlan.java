@@ -1,6 +1,11 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_FOR_OTHER_CLUSTER;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
@@ -45,18 +50,22 @@ public final class ApprovedPlan {
         Lease lease = leases.ofRun(runId);
         StoredPlan kept = plans.of(runId)
                 .filter(plan -> plan.approvedBy() != null)
-                .orElseThrow(() -> refusal("Nobody has approved a plan of this run."));
+                .orElseThrow(() -> refusal(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         T surveyed = PlanBody.plan(kept.body(), type);
         Object hash = runtime.getObject().getVariable(runId, "planHash");
         List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
         String actual = fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body()));
         if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
-            throw refusal("The plan is not the one that %s approved: its fingerprint is %s, expected %s."
-                    .formatted(kept.approvedBy(), kept.hash().equals(actual) ? hash : actual, kept.hash()));
+            throw refusal(
+                    PLAN_ALTERED,
+                    "The plan is not the one that %s approved: its fingerprint is %s, expected %s."
+                            .formatted(kept.approvedBy(), kept.hash().equals(actual) ? hash : actual, kept.hash()));
         }
         if (!surveyed.cluster().equals(lease.cluster())) {
-            throw refusal("The plan is for the cluster %s, but the run holds %s."
-                    .formatted(surveyed.cluster(), lease.cluster()));
+            throw refusal(
+                    PLAN_FOR_OTHER_CLUSTER,
+                    "The plan is for the cluster %s, but the run holds %s."
+                            .formatted(surveyed.cluster(), lease.cluster()));
         }
         return surveyed;
     }
@@ -92,7 +101,7 @@ public final class ApprovedPlan {
                 : new Canonical(plan.hash()).add(viewDigest.get()).sha256();
     }
 
-    public static StepRefused refusal(String text) {
-        return new StepRefused(Failure.of("Check the plan", text).skippedBy("Nothing can be skipped here."));
+    public static StepRefused refusal(FailureReason reason, String text) {
+        return new StepRefused(Failure.of(reason, "Check the plan", text).skippedBy("Nothing can be skipped here."));
     }
 }

@@ -1,9 +1,13 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
+
 import io.quiesce.basics.Durations;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.lease.AgreedPlan;
@@ -67,7 +71,7 @@ final class RenewOldPlan implements Step {
         }
         Optional<AgreedPlan> agreed = plan.lastAgreed();
         if (agreed.isEmpty()) {
-            return Outcome.failed(failure("Nobody has approved a plan of this run."));
+            return Outcome.failed(failure(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         }
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         if (survey == null) {
@@ -103,7 +107,8 @@ final class RenewOldPlan implements Step {
         transcript.note(runId, verdict);
         return changes.isEmpty()
                 ? surveyed
-                : Outcome.failed(failure(verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
+                : Outcome.failed(
+                        failure(PLAN_OUTDATED, verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
     }
 
     private String verdict(AgreedPlan agreed, int changes) {
@@ -115,8 +120,8 @@ final class RenewOldPlan implements Step {
                 .formatted(agreed.by(), Durations.text(settings.freshFor()), result);
     }
 
-    private Failure failure(String text) {
-        return Failure.of(name(), text).skippedBy("Nothing can be skipped here.");
+    private Failure failure(FailureReason reason, String text) {
+        return Failure.of(reason, name(), text).skippedBy("Nothing can be skipped here.");
     }
 
     /** Stores the changes with the new plan, from where the next approval shows them. */

@@ -1,5 +1,7 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
+
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
@@ -80,7 +82,8 @@ public final class GoOffRequest {
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failures.onNodes(step, refused, skipping).withUnclear(unheard.unclearNodes()));
+                : Optional.of(Failures.onNodes(SHUTDOWN_NOT_REQUESTED, step, refused, skipping)
+                        .withUnclear(unheard.unclearNodes()));
     }
 
     private Reading<PowerOffAnswer> ask(PowerOff powerOff, Target target, String machineId) {

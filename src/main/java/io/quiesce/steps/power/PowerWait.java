@@ -1,5 +1,8 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.steps.support.StepFailureReason.BMC_LOGIN_REFUSED;
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
@@ -92,11 +95,13 @@ public final class PowerWait {
     private static Failure failure(String step, Map<Target, Sighting> up, Duration waited) {
         Map<Target, String> reasons = new TreeMap<>();
         up.forEach((target, sighting) -> reasons.put(target, sighting.notDown(waited)));
-        Failure failure = Failures.onNodes(step, reasons, SKIPPING);
+
         List<String> lockedOut = up.entrySet().stream()
                 .filter(node -> node.getValue().isLockedOut())
                 .map(node -> node.getKey().node())
                 .toList();
+        Failure failure =
+                Failures.onNodes(lockedOut.isEmpty() ? NODE_NOT_DOWN : BMC_LOGIN_REFUSED, step, reasons, SKIPPING);
         return lockedOut.isEmpty()
                 ? failure.withNotDown(failure.objects())
                 : failure.adding(

@@ -1,5 +1,7 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -69,7 +71,10 @@ final class SwitchOnHosts implements Step {
         });
         return byHand.isEmpty()
                 ? Outcome.done()
-                : Outcome.failed(
-                        Failures.onNodes(name(), byHand, "These nodes may stay off; the run goes on with the rest."));
+                : Outcome.failed(Failures.onNodes(
+                        NODE_NOT_SWITCHED_ON,
+                        name(),
+                        byHand,
+                        "These nodes may stay off; the run goes on with the rest."));
     }
 }

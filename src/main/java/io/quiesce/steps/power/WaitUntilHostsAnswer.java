@@ -1,5 +1,7 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -62,6 +64,6 @@ final class WaitUntilHostsAnswer implements Step {
                 .orElse(Duration.ofMinutes(15));
         return waited.compareTo(within) < 0
                 ? Outcome.again(PowerWait.pauseUntilUp(waited))
-                : Outcome.failed(Failures.onNodes(name(), silent, "The run goes on without these nodes."));
+                : Outcome.failed(Failures.onNodes(NODE_NOT_UP, name(), silent, "The run goes on without these nodes."));
     }
 }

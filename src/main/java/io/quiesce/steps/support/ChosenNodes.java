@@ -1,5 +1,7 @@
 package io.quiesce.steps.support;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -52,7 +54,7 @@ public final class ChosenNodes {
         String selector = assignment.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
-            throw new StepRefused(Failure.of("Select nodes", "No node was selected. " + refusal.get())
+            throw new StepRefused(Failure.of(NO_NODE_SELECTED, "Select nodes", "No node was selected. " + refusal.get())
                     .skippedBy("Nothing is done."));
         }
         return scope.targets(scope.remainingNodes(selector));

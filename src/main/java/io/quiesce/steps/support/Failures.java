@@ -1,7 +1,14 @@
 package io.quiesce.steps.support;
 
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
+
+import io.quiesce.command.CommandResult;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -12,11 +19,22 @@ public final class Failures {
     private Failures() {}
 
     /** Some nodes did not answer, or did not do what they were asked. */
-    public static Failure onNodes(String step, Map<Target, String> why, String whatSkipMeans) {
+    public static Failure onNodes(FailureReason reason, String step, Map<Target, String> why, String whatSkipMeans) {
         List<String> nodes = why.keySet().stream().map(Target::node).sorted().toList();
         String text = why.entrySet().stream()
                 .map(entry -> entry.getKey().node() + ": " + entry.getValue() + ".")
                 .collect(Collectors.joining(" "));
-        return Failure.of(step, text).onNodes(nodes).skippedBy(whatSkipMeans);
+        return Failure.of(reason, step, text).onNodes(nodes).skippedBy(whatSkipMeans);
+    }
+
+    /** Returns the reason of a command that did not end as expected. */
+    public static FailureReason reasonOf(CommandResult result) {
+        if (result instanceof CommandResult.Exited) {
+            return UNEXPECTED_EXIT_CODE;
+        }
+        if (result instanceof CommandResult.NotStarted) {
+            return NOT_SENT;
+        }
+        return result instanceof CommandResult.TimedOut ? TIMED_OUT : CONNECTION_LOST;
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
@@ -76,7 +78,7 @@ public final class VxvmSupport implements StackSupport {
                         target, "this run has not taken it out of its cluster, so it may hold shared volumes open"));
         return members.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failures.onNodes("Shut down hosts", members, "The nodes stay on."));
+                : Optional.of(Failures.onNodes(STILL_MEMBER, "Shut down hosts", members, "The nodes stay on."));
     }
 
     @Override

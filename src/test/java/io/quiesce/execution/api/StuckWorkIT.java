@@ -2,6 +2,7 @@ package io.quiesce.execution.api;
 
 import static io.quiesce.Runs.PATIENCE;
 import static io.quiesce.execution.Diagrams.step;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.transcript.TestRows.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -88,7 +89,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void aFailureThatNoEventCatchesIsAnIncidentAndNoSilentEnd() {
-        String run = start("uncaught", assignment -> Outcome.failed(Failure.of("s", "It did not work.")));
+        String run = start("uncaught", assignment -> Outcome.failed(Failure.of(NO_ANSWER, "s", "It did not work.")));
 
         assertThat(runs.awaitIncident(run).getIncidentMessage()).contains("StepFailed");
         assertThat(runs.isOver(run)).isFalse();

@@ -1,5 +1,11 @@
 package io.quiesce.steps.applications;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -101,7 +107,7 @@ class ApplicationStepsTest {
         givenASlowHalt();
 
         Failure failure = failure(halt("first", OVERDUE));
-        assertThat(failure.text()).contains("p1: the halt of db has not ended within");
+        assertThatFailure(failure).hasReason(TIMED_OUT).mentions("db");
         assertThat(failure.objects()).containsExactly("p1");
 
         assertThat(halt("retry", NOW)).isInstanceOf(Outcome.Again.class);
@@ -117,7 +123,7 @@ class ApplicationStepsTest {
         hosts.when("db halt").isNotStarted(Reason.UNREACHABLE);
 
         assertThat(halt("first", NOW)).isInstanceOf(Outcome.Again.class);
-        assertThat(failure(halt("first", OVERDUE)).text()).contains("has not ended", "UNREACHABLE");
+        assertThatFailure(halt("first", OVERDUE)).hasReason(TIMED_OUT).mentions("UNREACHABLE");
         assertThat(halt("retry", NOW)).isInstanceOf(Outcome.Again.class);
         assertThat(halt("retry", OVERDUE)).isInstanceOf(Outcome.Failed.class);
     }
@@ -128,7 +134,7 @@ class ApplicationStepsTest {
         halt("first", OVERDUE);
         hosts.when("db halt").exits(1, "", "no space left");
 
-        assertThat(failure(halt("retry", NOW)).text()).contains("db could not be halted", "no space left");
+        assertThatFailure(halt("retry", NOW)).hasReason(UNEXPECTED_EXIT_CODE).mentions("db", "no space left");
         assertThat(halt("second retry", NOW)).isEqualTo(DONE);
     }
 
@@ -137,7 +143,7 @@ class ApplicationStepsTest {
         givenASlowHalt();
         hosts.when("db halt").answers(KILLED);
 
-        assertThat(failure(halt("first", NOW)).text()).contains("the halt of db ended without an exit code");
+        assertThatFailure(halt("first", NOW)).hasReason(CONNECTION_LOST).mentions("db");
 
         runsUntilHalted("p1", "db", StepTries.SUCCEEDED);
         assertThat(halt("retry", NOW)).isEqualTo(DONE);
@@ -149,7 +155,7 @@ class ApplicationStepsTest {
         hosts.when("web running").prints("").when("web halt").prints("");
 
         assertThat(halt("first", NOW)).isInstanceOf(Outcome.Again.class);
-        assertThat(failure(halt("first", OVERDUE)).text()).contains("web still runs");
+        assertThatFailure(halt("first", OVERDUE)).hasReason(NO_EFFECT).mentions("web");
     }
 
     /** As {@code timeout 5 systemctl is-active db} ends on a host that is too busy to answer. */
@@ -157,7 +163,7 @@ class ApplicationStepsTest {
     void haltingFailsIfTheApplicationStateIsUnknown() {
         hosts.when("db running").exits(124, "", "");
 
-        assertThat(failure(halt("first", NOW)).text()).contains("p1: whether the application db runs is not known");
+        assertThatFailure(halt("first", NOW)).hasReason(NO_ANSWER).isOn("p1").mentions("db");
     }
 
     @Test
@@ -183,8 +189,10 @@ class ApplicationStepsTest {
         hosts.when("p1", "db running").exits(127, "", "db: not found");
         hosts.when("p2", "db running").hangs();
 
-        assertThat(failure(start("first", NOW)).text())
-                .contains("p1: whether the application db runs is not known", "p2: no answer");
+        assertThatFailure(start("first", NOW))
+                .hasReason(NO_ANSWER)
+                .isOn("p1", "p2")
+                .mentions("db");
         assertThat(hosts.lines()).containsOnly("db running");
     }
 
@@ -195,7 +203,7 @@ class ApplicationStepsTest {
         assertThat(start("first", NOW)).isInstanceOf(Outcome.Again.class);
         hosts.when("web running").prints("");
 
-        assertThat(failure(start("first", OVERDUE)).text()).contains("the start of web has not ended");
+        assertThatFailure(start("first", OVERDUE)).hasReason(TIMED_OUT).mentions("web");
 
         hosts.when("web start").prints("");
         assertThat(start("retry", NOW)).isEqualTo(DONE);

@@ -1,8 +1,13 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.plan.PlanFixtures.whole;
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
@@ -13,8 +18,8 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureAssert;
 import io.quiesce.execution.api.InputCheck;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -97,46 +102,42 @@ class CommandOrderTest {
     void refusesAPlaceholderWithoutAValue() {
         values = Map.of("pools", List.of("a"));
 
-        assertThat(refusal(Map.of("command", "mark {{pool}}")))
-                .isEqualTo("Nothing was sent. The command is 'mark {{pool}}', and there is no value for 'pool'.");
+        refusal(Map.of("command", "mark {{pool}}")).hasReason(INVALID_INPUT).mentions("mark {{pool}}", "'pool'");
     }
 
     @Test
     void refusesAnEmptyOrMissingNodeSelector() {
-        assertThat(refusal(Map.of("nodes", ""))).startsWith("Nothing was sent. No nodes are given");
-        assertThatThrownBy(() -> CommandOrderReader.read(assignment(Map.of("command", "true")), whole(OVS), Map.of()))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageStartingWith("Nothing was sent. No nodes are given");
+        refusal(Map.of("nodes", "")).hasReason(NO_NODE_SELECTED);
+        assertThatRefusal(() -> CommandOrderReader.read(assignment(Map.of("command", "true")), whole(OVS), Map.of()))
+                .hasReason(NO_NODE_SELECTED);
     }
 
     @Test
     void nodeIsTheOneThatTheRunIsAbout() {
         assertThat(order(Map.of("nodes", "node")).targets()).containsExactly(new Target("ovs", "ovs-e1"));
-        assertThatThrownBy(() -> CommandOrderReader.read(
+        assertThatRefusal(() -> CommandOrderReader.read(
                         assignment(Map.of("command", "true", "nodes", "node")), whole(OVS), Map.of()))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageStartingWith("Nothing was sent. The run is about the cluster 'ovs' and not about one node");
+                .hasReason(NO_NODE_SELECTED)
+                .mentions("'ovs'");
     }
 
     @Test
     void refusesANodeThatIsNotOfTheClusterThatTheRunHolds() {
-        assertThat(refusal(Map.of("nodes", "vx1")))
-                .isEqualTo("Nothing was sent. The cluster 'ovs' has no node 'vx1'; it has ovs-e1, ovs-m1, ovs-m2.");
+        refusal(Map.of("nodes", "vx1")).hasReason(NO_NODE_SELECTED).mentions("vx1", "ovs-e1, ovs-m1, ovs-m2");
     }
 
     @Test
     void refusesALineThatIsNoneOrTooLongOrTwo() {
-        assertThat(refusal(Map.of("command", " "))).isEqualTo("Nothing was sent. No command is given.");
-        assertThat(refusal(Map.of("command", "a\nb"))).contains("several lines, expected one: 'a\nb'");
-        assertThat(refusal(Map.of("command", "x".repeat(3901))))
-                .isEqualTo("Nothing was sent. The command has 3901 characters, expected 3900 at the most.");
+        refusal(Map.of("command", " ")).hasReason(INVALID_INPUT);
+        refusal(Map.of("command", "a\nb")).hasReason(INVALID_INPUT).mentions("a\nb");
+        refusal(Map.of("command", "x".repeat(3901))).hasReason(INVALID_INPUT).mentions("3901", "3900");
         assertThat(order(Map.of("command", "x".repeat(3900))).line()).hasSize(3900);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"echo ${HOME}", "echo #{x}"})
     void refusesWhatTheEngineWouldReplace(String line) {
-        assertThat(refusal(Map.of("command", line))).contains("which the engine would replace: '" + line + "'");
+        refusal(Map.of("command", line)).hasReason(INVALID_INPUT).mentions(line);
     }
 
     @ParameterizedTest
@@ -148,21 +149,19 @@ class CommandOrderTest {
     @ParameterizedTest
     @CsvSource({"no,PT10M1S", "no,PT0S", "no,soon", "yes,P8D", "yes,-PT1M"})
     void refusesATimeOutOfBounds(String acts, String within) {
-        assertThat(refusal(Map.of("acts", acts, "within", within))).startsWith("Nothing was sent. 'within' is ");
+        refusal(Map.of("acts", acts, "within", within)).hasReason(INVALID_INPUT).mentions("'within'");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "zero", "0;1", "-1", "256", "0,"})
     void refusesWhatIsNoListOfExitCodes(String codes) {
-        assertThat(refusal(Map.of("exitCodes", codes))).startsWith("Nothing was sent. 'exitCodes' ");
+        refusal(Map.of("exitCodes", codes)).hasReason(INVALID_INPUT).mentions("'exitCodes'");
     }
 
     @Test
     void refusesAChoiceThatThereIsNot() {
-        assertThat(refusal(Map.of("acts", "maybe")))
-                .isEqualTo("Nothing was sent. 'acts' is 'maybe', expected yes or no.");
-        assertThat(refusal(Map.of("onFailure", "ignore")))
-                .isEqualTo("Nothing was sent. 'onFailure' is 'ignore', expected raise or note.");
+        refusal(Map.of("acts", "maybe")).hasReason(INVALID_INPUT).mentions("'acts'", "maybe");
+        refusal(Map.of("onFailure", "ignore")).hasReason(INVALID_INPUT).mentions("'onFailure'", "ignore");
     }
 
     // ---- commands
@@ -187,8 +186,9 @@ class CommandOrderTest {
     void aValueFromAFormOrAHostIsNeverRunAsCode(String input) {
         values = Map.of("reason", List.of("Rack move; systemctl stop ledger"));
 
-        assertThat(refusal(Map.of(input, "sh -c 'echo '{{reason}}")))
-                .contains("'{{reason}}' would be run as code by sh");
+        refusal(Map.of(input, "sh -c 'echo '{{reason}}"))
+                .hasReason(INVALID_INPUT)
+                .mentions("'{{reason}}'");
     }
 
     @Test
@@ -258,7 +258,8 @@ class CommandOrderTest {
                         List.of("ovs-m2"),
                         List.of(),
                         List.of(),
-                        List.of()));
+                        List.of(),
+                        "step.unexpected-exit-code"));
     }
 
     @Test
@@ -289,7 +290,10 @@ class CommandOrderTest {
 
         assertThat(order.isOpen(send(order), Duration.ofSeconds(59))).isTrue();
         assertThat(order.isOpen(send(order), Duration.ofSeconds(60))).isFalse();
-        assertThat(order.failure(send(order)).text()).isEqualTo("ovs-m1: nothing was sent: scripted: UNREACHABLE.");
+        assertThatFailure(order.failure(send(order)))
+                .hasReason(NOT_SENT)
+                .isOn("ovs-m1")
+                .mentions("UNREACHABLE");
     }
 
     @Test
@@ -316,9 +320,16 @@ class CommandOrderTest {
 
         assertThat(act.isOpen(send(act), Duration.ofMinutes(1))).isTrue();
         assertThat(act.isOpen(send(act), Duration.ofMinutes(5))).isFalse();
-        assertThat(act.failure(send(act)).text()).contains("ovs-m1: it has not ended within 5 min, and may go on.");
+        assertThatFailure(act.failure(send(act)))
+                .hasReason(TIMED_OUT)
+                .isOn("ovs-m1")
+                .mentions("5 min");
+        assertThat(act.failure(send(act)).unclear()).contains("ovs-m1");
         assertThat(read.isOpen(send(read), Duration.ofMinutes(1))).isFalse();
-        assertThat(read.failure(send(read)).text()).contains("ovs-m1: no answer within 300 s.");
+        assertThatFailure(read.failure(send(read)))
+                .hasReason(TIMED_OUT)
+                .isOn("ovs-m1")
+                .mentions("300 s");
     }
 
     // ---- helpers
@@ -328,12 +339,8 @@ class CommandOrderTest {
                 .over(order.targets(), target -> nodes.run(target, order.command(M1, NOTHING)));
     }
 
-    private String refusal(Map<String, String> inputs) {
-        try {
-            return "not refused: " + order(inputs);
-        } catch (StepRefused refused) {
-            return String.valueOf(refused.getMessage());
-        }
+    private FailureAssert refusal(Map<String, String> inputs) {
+        return assertThatRefusal(() -> order(inputs));
     }
 
     private CommandOrder order(Map<String, String> inputs) {

@@ -1,5 +1,8 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_BEFORE_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.basics.Json;
@@ -156,8 +159,8 @@ class CommandRetriesTest {
         inputs.putAll(Map.of("nodes", "n1", "before", "may"));
         nodes.when("may").answers(DONE, FAILED).when("go").answers(RUNNING, RUNNING, FAILED, DONE);
 
-        assertThat(answerAndVisit("retry").failure().orElseThrow().text()).contains("has not ended");
-        assertThat(failedVisit().text()).contains("'may' says no");
+        assertThatFailure(answerAndVisit("retry").failure().orElseThrow()).hasReason(TIMED_OUT);
+        assertThatFailure(failedVisit()).hasReason(CHECK_BEFORE_FAILED).mentions("'may'");
         assertThat(copies()).containsExactly(1L, 0L, 0L);
     }
 

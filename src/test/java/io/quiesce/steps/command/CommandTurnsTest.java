@@ -1,5 +1,11 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_AFTER_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.CHECK_BEFORE_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
+import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,10 +62,6 @@ class CommandTurnsTest {
             round = next(inputs);
         }
         return round;
-    }
-
-    private static String failureText(Round round) {
-        return round.failure().orElseThrow().text();
     }
 
     private static String skipping(Round round) {
@@ -160,7 +162,10 @@ class CommandTurnsTest {
         next(stop);
         Round last = next(Duration.ofHours(1), stop);
 
-        assertThat(last.failure()).map(Failure::text).contains("n1: the connection broke before the answer: no route.");
+        assertThatFailure(last.failure().orElseThrow())
+                .hasReason(CONNECTION_LOST)
+                .isOn("n1")
+                .mentions("no route");
     }
 
     @Test
@@ -169,7 +174,9 @@ class CommandTurnsTest {
         String[] stop = {"nodes", "n1", "acts", "yes", "before", "may"};
 
         assertThat(next(stop).again()).isPresent();
-        assertThat(failureText(next(Duration.ofHours(1), stop))).contains("nobody could say whether 'may' holds");
+        assertThatFailure(next(Duration.ofHours(1), stop).failure().orElseThrow())
+                .hasReason(CHECK_BEFORE_FAILED)
+                .mentions("'may'", "no route");
         assertThat(next(stop).answers()).containsOnlyKeys("n1");
     }
 
@@ -181,7 +188,10 @@ class CommandTurnsTest {
 
         Round round = next("atOnce", "any");
 
-        assertThat(round.failure()).map(Failure::text).contains("n2: exit code 16: unsafe to stop.");
+        assertThatFailure(round.failure().orElseThrow())
+                .hasReason(UNEXPECTED_EXIT_CODE)
+                .isOn("n2")
+                .mentions("16", "unsafe to stop");
         assertThat(nodes.lines("n3")).isEmpty();
     }
 
@@ -215,15 +225,18 @@ class CommandTurnsTest {
         assertThat(last("atOnce", "1").failure()).isEmpty();
         work = "another";
         assertThat(next("answer", "code", "keepAs", "code").answers()).containsEntry("n1", List.of("0"));
-        assertThat(failureText(next("keepAs", "all")))
-                .contains("its answer of 2000000 bytes is longer than what is kept of it");
+        assertThatFailure(next("keepAs", "all").failure().orElseThrow())
+                .hasReason(UNREADABLE_ANSWER)
+                .mentions("2000000");
     }
 
     @Test
     void anAnswerIsNoLongerThanWhatAGatewayCanRead() {
         nodes.when("go").prints("x".repeat(4001));
 
-        assertThat(failureText(next("keepAs", "all"))).contains("has 4001 characters, expected 4000 at the most");
+        assertThatFailure(next("keepAs", "all").failure().orElseThrow())
+                .hasReason(UNREADABLE_ANSWER)
+                .mentions("4001", "4000");
     }
 
     @Test
@@ -241,8 +254,21 @@ class CommandTurnsTest {
 
         Round round = last("acts", "yes", "atOnce", "1", "before", "may {{each}}");
 
-        assertThat(failureText(round)).startsWith("n2: ").contains("exit code 16: 2 groups would stop");
+        assertThatFailure(round.failure().orElseThrow())
+                .hasReason(CHECK_BEFORE_FAILED)
+                .isOn("n2")
+                .mentions("16", "2 groups would stop");
         assertThat(nodes.lines()).containsExactly("may 'n1'", "go", "may 'n2'");
+    }
+
+    @Test
+    void tellsAFailedCheckFromAnAnswerThatCannotBeRead() {
+        nodes.when("go").prints("").when("no").exits(1, "", "");
+
+        assertThatFailure(next(Duration.ofHours(1), "after", "no").failure().orElseThrow())
+                .hasReason(CHECK_AFTER_FAILED);
+        assertThatFailure(next("answer", "/a", "keepAs", "a").failure().orElseThrow())
+                .hasReason(UNREADABLE_ANSWER);
     }
 
     @Test

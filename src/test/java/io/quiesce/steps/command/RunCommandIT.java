@@ -1,5 +1,8 @@
 package io.quiesce.steps.command;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatVariable;
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -105,10 +108,8 @@ class RunCommandIT {
         String with = start(Map.of("command", "echo mine", "nodes", "n2"), Map.of("command", "written by somebody"));
         runs.awaitTask(with, "Task_After");
 
-        assertThat(runtime.getVariable(without, "failure"))
-                .asString()
-                .contains("Nothing was sent. No command is given.");
-        assertThat(runtime.getVariable(nowhere, "failure")).asString().contains("Nothing was sent. No nodes are given");
+        assertThatVariable(runtime.getVariable(without, "failure")).hasReason(INVALID_INPUT);
+        assertThatVariable(runtime.getVariable(nowhere, "failure")).hasReason(NO_NODE_SELECTED);
         assertThat(asked("written by somebody")).isEmpty();
         assertThat(asked("echo mine")).hasSize(1);
     }
@@ -131,9 +132,9 @@ class RunCommandIT {
         String run = start(Map.of("nodes", "node", "command", "uptime --nowhere"), Map.of("node", "n1"));
 
         runs.awaitTask(run, "Task_ResolveFailure");
-        assertThat(runtime.getVariable(run, "failure"))
-                .asString()
-                .contains("Nothing was sent. The run is about the cluster 'test-ovs'");
+        assertThatVariable(runtime.getVariable(run, "failure"))
+                .hasReason(NO_NODE_SELECTED)
+                .mentions("test-ovs");
         assertThat(asked("uptime --nowhere")).isEmpty();
     }
 

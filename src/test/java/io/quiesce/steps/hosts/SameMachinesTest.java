@@ -1,7 +1,9 @@
 package io.quiesce.steps.hosts;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
 import static io.quiesce.steps.hosts.ApprovedRun.CLUSTER;
 import static io.quiesce.steps.hosts.ApprovedRun.ID;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_REBOOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -98,6 +100,7 @@ class SameMachinesTest {
         StepRefused refused = catchThrowableOfType(StepRefused.class, () -> send(runner, node, CHANGE));
         assertThat(refused).as("the question").isNotNull();
         assertThat(sent()).as("changes sent").isEqualTo(before);
+        assertThatFailure(refused.failure()).hasReason(UNEXPECTED_REBOOT);
         return refused.failure();
     }
 

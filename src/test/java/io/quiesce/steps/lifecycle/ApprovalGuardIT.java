@@ -1,5 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
+import static io.quiesce.execution.api.FailureAssert.assertThatVariable;
+import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -70,7 +74,7 @@ class ApprovalGuardIT {
                 .approval());
 
         String phase = run.awaitTask("Task_ResolveFailure").getProcessInstanceId();
-        assertThat(runtime.getVariable(phase, "failure")).asString().contains("nobody has given it yet");
+        assertThatVariable(runtime.getVariable(phase, "failure")).hasReason(PLAN_NOT_APPROVED);
         run.answer("Task_ResolveFailure", "skip");
         run.awaitTask(APPROVE);
 
@@ -205,9 +209,9 @@ class ApprovalGuardIT {
         CommandRunner runner =
                 guarded(beans.getBean(RunCommand.class), run.plan().get(0).task(), inputs, hosts);
 
-        assertThatThrownBy(() -> runner.run(P1, Command.read("a", "drawn other", Duration.ofSeconds(1))))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageContaining("drawn other");
+        assertThatRefusal(() -> runner.run(P1, Command.read("a", "drawn other", Duration.ofSeconds(1))))
+                .hasReason(NOT_IN_PLAN)
+                .mentions("drawn other");
         assertThat(hosts.lines()).isEmpty();
     }
 

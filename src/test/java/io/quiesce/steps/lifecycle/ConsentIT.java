@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -245,7 +246,7 @@ class ConsentIT {
     }
 
     private BpmnModelInstance failureBehind(AbstractFlowNodeBuilder<?, ?> before) {
-        Failure failure = Failure.of("Any label", "It broke.")
+        Failure failure = Failure.of(NO_ANSWER, "Any label", "It broke.")
                 .onNodes(List.of("n1", "n2"))
                 .withUnclear(List.of("n2"));
         told.tell(SCRIPT, assignment -> Outcome.failed(failure));

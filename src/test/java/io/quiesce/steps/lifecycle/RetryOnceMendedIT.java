@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -34,8 +35,9 @@ class RetryOnceMendedIT {
 
     private static final String SCRIPT = "fails again and again";
     private static final String QUESTION = "Task_ResolveFailure";
-    private static final Failure FAILURE =
-            Failure.of("Ask nodes", "n1: no route.").onNodes(List.of("n1")).skippedBy("It is left out.");
+    private static final Failure FAILURE = Failure.of(NO_ANSWER, "Ask nodes", "n1: no route.")
+            .onNodes(List.of("n1"))
+            .skippedBy("It is left out.");
 
     @Autowired
     Runs runs;

@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult;
@@ -23,7 +24,7 @@ class RetryOnceMendedTest {
     private static final Sighting OFF = new Sighting(SILENCE, Optional.of(new PowerState.Off()));
     private static final Sighting HANGS = new Sighting(SILENCE, Optional.of(new PowerState.On()));
 
-    private final Failure failure = Failure.of("Wait", "It failed.").withObjects(List.of("n1", "n2"));
+    private final Failure failure = Failure.of(NO_ANSWER, "Wait", "It failed.").withObjects(List.of("n1", "n2"));
 
     @Test
     void silenceIsOverOnceAllNodesAnswer() {

@@ -1,6 +1,8 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.plan.PlanFixtures.TEST_OVS;
+import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,11 +92,11 @@ class AnyPlanTest {
 
         assertThatThrownBy(() -> require("Task_Stop", "stop all")).isInstanceOf(StepRefused.class);
         assertThatThrownBy(() -> require("Task_New", "stop {{pool}} {{osds}}")).isInstanceOf(StepRefused.class);
+        // the inventory changes
         values = Map.of("pool", List.of("b"));
-        assertThatThrownBy(() -> require("Task_Stop", "stop {{pool}} {{osds}}"))
-                .as("after a change of the inventory")
-                .isInstanceOf(StepRefused.class)
-                .hasMessageContaining("stop 'b'");
+        assertThatRefusal(() -> require("Task_Stop", "stop {{pool}} {{osds}}"))
+                .hasReason(NOT_IN_PLAN)
+                .mentions("stop 'b'");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,7 +133,8 @@ class ApprovedPlanTest {
         plans.keep(RUN, "ovs", planHash, "{\"machine\":\"db\",\"findings\":[]}", "look");
         plans.approve(RUN, "olga");
 
-        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class))
-                .hasMessageContaining("its fingerprint is hash of db, expected hash of web.");
+        assertThatRefusal(() -> approved.of(RUN, StopPlan.class))
+                .hasReason(PLAN_ALTERED)
+                .mentions("hash of db", "hash of web");
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.steps.plan;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
@@ -121,9 +124,7 @@ class RenewOldPlanTest {
     void aPlanThatNobodyApprovedDoesNotPass() {
         jdbc.sql("update plan set approved_by = null").update();
 
-        assertThat(step.run(RUN)).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(
-                        failed.failure().text())
-                .isEqualTo("Nobody has approved a plan of this run."));
+        assertThatFailure(step.run(RUN)).hasReason(PLAN_NOT_APPROVED);
     }
 
     @Test
@@ -143,6 +144,7 @@ class RenewOldPlanTest {
 
         Outcome.Failed failed = (Outcome.Failed) step.run(RUN);
 
+        assertThatFailure(failed).hasReason(PLAN_OUTDATED);
         assertThat(failed.mayPass()).isFalse();
         assertThat(failed.learned().variables())
                 .containsEntry("planHash", plans.of("run").orElseThrow().hash());

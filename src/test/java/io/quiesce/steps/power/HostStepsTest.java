@@ -1,6 +1,9 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
 import static io.quiesce.steps.hosts.ApprovedRun.ID;
+import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult.Reason;
@@ -47,17 +50,8 @@ class HostStepsTest {
 
         @Override
         public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
-            return Optional.of(new Failure(
-                    "Power off nodes",
-                    "",
-                    "",
-                    "",
-                    "A volume is not flushed.",
-                    "The nodes stay on.",
-                    List.of("vp/a"),
-                    List.of(),
-                    List.of(),
-                    List.of()));
+            return Optional.of(Failure.of(FLUSH_UNFINISHED, "Power off nodes", "A volume is not flushed.")
+                    .withObjects(List.of("vp/a")));
         }
     }
 
@@ -112,7 +106,9 @@ class HostStepsTest {
         approved(new NodeMachine("p1", "4711", "p1"), new NodeMachine("p2", "4712", "p2"));
         run.hosts.when(SHUTDOWN).prints("");
 
-        assertThat(run.fails(shutDown()).failure().text()).startsWith("p2: Quiesce itself runs on it");
+        assertThatFailure(run.fails(shutDown()).failure())
+                .hasReason(SHUTDOWN_NOT_REQUESTED)
+                .isOn("p2");
         assertThat(run.hosts.lines("p1")).hasSize(1);
         assertThat(run.hosts.lines("p2")).isEmpty();
     }

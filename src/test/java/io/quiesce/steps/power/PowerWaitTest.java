@@ -1,5 +1,7 @@
 package io.quiesce.steps.power;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.BMC_LOGIN_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult.Reason;
@@ -69,7 +71,7 @@ class PowerWaitTest {
         run.hosts.when("power .*").isNotStarted(Reason.LOGIN_REFUSED);
 
         assertThat(waitUntilOff(Duration.ZERO)).isInstanceOfSatisfying(Outcome.Failed.class, failed -> {
-            assertThat(failed.failure().text()).contains("cannot log in to the power control of p1 and p2");
+            assertThatFailure(failed.failure()).hasReason(BMC_LOGIN_REFUSED).isOn("p1", "p2");
             assertThat(failed.failure().notDown()).isEmpty();
         });
     }

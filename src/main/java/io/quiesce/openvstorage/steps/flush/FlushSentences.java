@@ -1,5 +1,11 @@
 package io.quiesce.openvstorage.steps.flush;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.VOLUMES_STUCK;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.VPOOL_NOT_LISTED;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -23,11 +29,12 @@ final class FlushSentences {
 
     static Failure silentNodes(String step, Map<Target, String> reasons) {
         return Failures.onNodes(
-                step, reasons, "The volumes that only these nodes own are not flushed, whatever they hold.");
+                NO_ANSWER, step, reasons, "The volumes that only these nodes own are not flushed, whatever they hold.");
     }
 
     static Failure silentPools(String step, Set<String> vpools) {
-        return Failure.of(step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
+        return Failure.of(
+                        VPOOL_NOT_LISTED, step, "No node could list the volumes of " + String.join(", ", vpools) + ".")
                 .withObjects(List.copyOf(vpools))
                 .skippedBy("Nothing of these vPools is flushed, whatever they hold.");
     }
@@ -35,7 +42,7 @@ final class FlushSentences {
     static Failure stuck(String step, FlushAnswers answers, List<Volume> volumes) {
         String text = "%s cannot be flushed as things stand: %s."
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
-        return Failure.of(step, text)
+        return Failure.of(VOLUMES_STUCK, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy(
                         "These volumes are not flushed. What was written to them last stays on the node that owned them.");
@@ -44,7 +51,7 @@ final class FlushSentences {
     static Failure undeleted(String step, FlushAnswers answers, List<Volume> volumes) {
         String text = "The snapshot of this run could not be deleted on %s: %s."
                 .formatted(Naming.counted(volumes.size(), "volume"), listing(answers, volumes));
-        return Failure.of(step, text)
+        return Failure.of(SNAPSHOTS_LEFT, step, text)
                 .withObjects(volumes.stream().map(Volume::key).toList())
                 .skippedBy("The snapshot may stay on these volumes until somebody deletes it.");
     }
@@ -98,6 +105,7 @@ final class FlushSentences {
 
     static Failure beyondConsent(String step) {
         return Failure.of(
+                        FLUSH_UNFINISHED,
                         step,
                         "Some volumes are not flushed that were not on the confirmed list. Retry flushes again, and asks about every volume that is left.")
                 .skippedBy("No volume is left out: the flush goes on.");

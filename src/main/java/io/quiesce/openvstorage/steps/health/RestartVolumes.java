@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.health;
 
+import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
+
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -125,8 +127,9 @@ final class RestartVolumes implements Step {
                 .filter(decision -> decision.is(CHOICE))
                 .isPresent();
         if (!chosen) {
-            throw new StepRefused(Failure.of(assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
-                    .skippedBy("The volumes stay as they are."));
+            throw new StepRefused(
+                    Failure.of(NOT_CONFIRMED, assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                            .skippedBy("The volumes stay as they are."));
         }
     }
 

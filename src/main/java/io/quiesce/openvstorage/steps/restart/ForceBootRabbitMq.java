@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.restart;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.BOOT_NOT_FORCED;
+
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
@@ -103,6 +105,9 @@ final class ForceBootRabbitMq implements Step {
 
     private Failure failure(Target target, String why) {
         return Failures.onNodes(
-                name(), Map.of(target, why), "RabbitMQ stays as it is; the run goes on, and its check will say so.");
+                BOOT_NOT_FORCED,
+                name(),
+                Map.of(target, why),
+                "RabbitMQ stays as it is; the run goes on, and its check will say so.");
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.restart;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.POWER_NOT_CUT;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -73,6 +75,8 @@ final class ForceOffNodes implements Step {
         }
         Map<Target, String> reasons = new TreeMap<>(powered.byHand());
         reasons.putAll(powered.notYet());
-        return reasons.isEmpty() ? Outcome.done() : Outcome.failed(Failures.onNodes(name(), reasons, SKIPPING));
+        return reasons.isEmpty()
+                ? Outcome.done()
+                : Outcome.failed(Failures.onNodes(POWER_NOT_CUT, name(), reasons, SKIPPING));
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
@@ -67,6 +69,8 @@ public final class PowerOffGate {
         }
         String text =
                 "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";
-        return Optional.of(Failure.of("Shut down hosts", text).onNodes(nodes).skippedBy(PowerOffSentences.ALL_STAY_ON));
+        return Optional.of(Failure.of(NO_FLUSH_PLANNED, "Shut down hosts", text)
+                .onNodes(nodes)
+                .skippedBy(PowerOffSentences.ALL_STAY_ON));
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.EARLIER_NODE_UP;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Step;
@@ -125,7 +128,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
         guests.running().forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
         owed.keySet().removeIf(target -> leftOut.contains(target.node()));
-        return PowerOffSentences.onNodes(owed);
+        return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
     }
 
     private Optional<Failure> earlierNodesStillUp(Map<Target, Sighting> earlier) {
@@ -136,7 +139,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 up.put(target, PowerOffSentences.notDown(seen));
             }
         });
-        return PowerOffSentences.onNodes(up);
+        return PowerOffSentences.onNodes(EARLIER_NODE_UP, up);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
+
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
@@ -97,7 +99,8 @@ public final class PowerOffSelection {
     }
 
     public static StepRefused refusal(String text, String skipping) {
-        return new StepRefused(Failure.of(Step.nameOf(SelectNodes.class), "No node was selected. " + text)
-                .skippedBy(skipping));
+        return new StepRefused(
+                Failure.of(NO_NODE_SELECTED, Step.nameOf(SelectNodes.class), "No node was selected. " + text)
+                        .skippedBy(skipping));
     }
 }

@@ -1,7 +1,14 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Step;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.vms.VirtualMachine;
@@ -24,28 +31,37 @@ final class PowerOffSentences {
     private PowerOffSentences() {}
 
     static Failure noFlush(List<String> promised) {
-        return debt("The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
-                .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
+        return debt(
+                FLUSH_NOT_BEGUN,
+                "The plan promised to flush %s, and this run has not flushed any: %s. No node goes off before."
+                        .formatted(Naming.counted(promised.size(), "volume"), Naming.firstFew(promised, MAX_NAMED)));
     }
 
     static Failure notFlushed(long volumes) {
-        return debt("%s of this run %s not flushed. No node goes off before."
-                .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
+        return debt(
+                FLUSH_UNFINISHED,
+                "%s of this run %s not flushed. No node goes off before."
+                        .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
     }
 
     static Failure snapshotsLeft(List<String> volumes) {
-        return debt("Snapshots of this run are still there: %s. No node goes off before they are gone."
-                .formatted(String.join(", ", volumes)));
+        return debt(
+                SNAPSHOTS_LEFT,
+                "Snapshots of this run are still there: %s. No node goes off before they are gone."
+                        .formatted(String.join(", ", volumes)));
     }
 
     static Failure snapshotsArriving(List<String> volumes) {
-        return debt("A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
-                .formatted(Naming.firstFew(volumes, MAX_NAMED)));
+        return debt(
+                SNAPSHOT_IN_TRANSFER,
+                "A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
+                        .formatted(Naming.firstFew(volumes, MAX_NAMED)));
     }
 
     static Failure quorumLost(ShutdownPlan plan, String why) {
         Target server = new Target(plan.cluster(), plan.server());
-        return Failures.onNodes(Step.nameOf(PowerOffNodes.class), Map.of(server, why), "The server stays on.");
+        return Failures.onNodes(
+                QUORUM_AT_RISK, Step.nameOf(PowerOffNodes.class), Map.of(server, why), "The server stays on.");
     }
 
     static String machinesUnknown(String why) {
@@ -62,13 +78,13 @@ final class PowerOffSentences {
                 + sighting.bothSides().map(text -> ": " + text).orElse("");
     }
 
-    static Optional<Failure> onNodes(Map<Target, String> owed) {
+    static Optional<Failure> onNodes(FailureReason reason, Map<Target, String> owed) {
         return owed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Failures.onNodes(Step.nameOf(PowerOffNodes.class), owed, THESE_STAY_ON));
+                : Optional.of(Failures.onNodes(reason, Step.nameOf(PowerOffNodes.class), owed, THESE_STAY_ON));
     }
 
-    private static Failure debt(String text) {
-        return Failure.of(Step.nameOf(PowerOffNodes.class), text).skippedBy(ALL_STAY_ON);
+    private static Failure debt(FailureReason reason, String text) {
+        return Failure.of(reason, Step.nameOf(PowerOffNodes.class), text).skippedBy(ALL_STAY_ON);
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.vms;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STOPPED;
+
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -65,8 +67,8 @@ public final class GuestsOfPlan {
         }
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(
-                        Failures.onNodes(step, problems, whatSkipMeans).withSilent(machines.silentNodes()));
+                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STOPPED, step, problems, whatSkipMeans)
+                        .withSilent(machines.silentNodes()));
     }
 
     /** Returns the last problem. Only a missing answer is one: the samples reveal a refused or ignored request. */

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.vms;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
@@ -116,7 +118,7 @@ public record RunningGuests(
 
     /** Returns the failure about the nodes that could not be read. */
     Failure failure(String step, String whatSkipMeans) {
-        return Failures.onNodes(step, notRead(), whatSkipMeans).withSilent(silentNodes());
+        return Failures.onNodes(NO_ANSWER, step, notRead(), whatSkipMeans).withSilent(silentNodes());
     }
 
     public List<MachineToStop> asPlanned() {

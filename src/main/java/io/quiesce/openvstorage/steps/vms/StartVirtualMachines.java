@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.vms;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STARTED;
+
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
@@ -48,6 +50,6 @@ final class StartVirtualMachines implements Step {
                 nodes -> presenceProbe.ask(nodes, assignment.runner()));
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING));
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.vms;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_RUNNING;
+
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
@@ -45,6 +47,6 @@ final class WaitForVirtualMachines implements Step {
         Map<Target, String> problems = machines.notRunning(new VirtualMachines(assignment.runner()), fanOut);
         return problems.isEmpty()
                 ? Outcome.done()
-                : Outcome.disturbed(Failures.onNodes(name(), problems, GuestsToRestart.SKIPPING));
+                : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.leave;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NO_SUCCESSOR;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -64,7 +66,7 @@ final class HandOverMaster implements Step {
             return round.on(wait.node()).againOrFailed(wait.why());
         }
         if (handover instanceof MasterHandover.NoSuccessor) {
-            return round.failed(VxvmStepSentences.BECAME_MASTER);
+            return round.failed(NO_SUCCESSOR, VxvmStepSentences.BECAME_MASTER);
         }
         if (handover instanceof MasterHandover.HandRoleTo ask) {
             return round.afterRequest(

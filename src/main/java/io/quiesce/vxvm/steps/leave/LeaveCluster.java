@@ -1,5 +1,9 @@
 package io.quiesce.vxvm.steps.leave;
 
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
+
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
@@ -89,8 +93,10 @@ final class LeaveCluster implements Step {
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == LeaveProgress.OUT && membership.asOptional().isPresent()) {
-            return round.failed(plan.node() + " was out of the cluster and is a member again."
-                    + " It is not asked to leave a second time by this run.");
+            return round.failed(
+                    MEMBER_AGAIN,
+                    plan.node() + " was out of the cluster and is a member again."
+                            + " It is not asked to leave a second time by this run.");
         }
         return record.isPastReturn() ? followLeave(round, plan, record) : beginLeave(round, plan, record, membership);
     }
@@ -106,7 +112,7 @@ final class LeaveCluster implements Step {
             takeBack(round, plan);
             return lost.isSilence()
                     ? heldUp(round, plan, List.of("the node could not be asked to leave: " + lost.why()))
-                    : round.failed(LeaveSteps.sentence(lost.why()));
+                    : round.failed(NOT_SENT, LeaveSteps.sentence(lost.why()));
         }
         return recordAnswer(round, plan, record, answer)
                 .orElseGet(() -> waitFor(round, plan, "the node has just been asked to leave"));
@@ -144,7 +150,7 @@ final class LeaveCluster implements Step {
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
         steps.recordWait(round.assignment(), plan, obstacles);
-        return round.disturbed(VxvmStepSentences.notAsked(obstacles));
+        return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 
     private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {

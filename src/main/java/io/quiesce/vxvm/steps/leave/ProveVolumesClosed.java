@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.leave;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -71,6 +73,6 @@ final class ProveVolumesClosed implements Step {
             return Outcome.done();
         }
         return round.againWithin(
-                LINGERING, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
+                LINGERING, VOLUMES_OPEN, "Shared volumes are still open: %s.".formatted(HeldVolumes.summary(unagreed)));
     }
 }

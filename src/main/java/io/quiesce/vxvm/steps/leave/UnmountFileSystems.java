@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.leave;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
+
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.execution.api.Assignment;
@@ -103,8 +105,10 @@ final class UnmountFileSystems implements Step {
             return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
-            return round.failed("Shared volumes are in use by programs that nobody agreed to cut off: %s."
-                    .formatted(HeldVolumes.summary(use.users())));
+            return round.failed(
+                    VOLUMES_OPEN,
+                    "Shared volumes are in use by programs that nobody agreed to cut off: %s."
+                            .formatted(HeldVolumes.summary(use.users())));
         }
         if (next instanceof Unmounting.TakeOffline offline) {
             return takeOffline(round, plan, offline);

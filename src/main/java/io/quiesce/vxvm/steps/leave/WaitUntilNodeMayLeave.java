@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.leave;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -58,6 +60,7 @@ final class WaitUntilNodeMayLeave implements Step {
             return Outcome.done();
         }
         steps.recordWait(assignment, plan, obstacles);
-        return round.againWithin(Duration.parse(assignment.input("drainLimit")), VxvmStepSentences.notAsked(obstacles));
+        return round.againWithin(
+                Duration.parse(assignment.input("drainLimit")), LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 }

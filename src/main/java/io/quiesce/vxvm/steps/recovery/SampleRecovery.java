@@ -1,5 +1,8 @@
 package io.quiesce.vxvm.steps.recovery;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
+
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -60,7 +63,9 @@ public final class SampleRecovery implements Step {
     private Outcome clusterIsGone(String cluster) {
 
         return Outcome.failed(Failure.of(
-                name(), "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
+                NOT_IN_INVENTORY,
+                name(),
+                "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
     }
 
     private Outcome sample(Assignment assignment, Cluster cluster) {
@@ -69,7 +74,7 @@ public final class SampleRecovery implements Step {
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return steps.round(this, assignment, new Target(cluster.name(), silent))
-                    .disturbed(VxvmStepSentences.nobodyTells(cluster.name(), recovery));
+                    .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
         if (recovery.volumes().isEmpty()) {
             transcript.note(assignment.runId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));

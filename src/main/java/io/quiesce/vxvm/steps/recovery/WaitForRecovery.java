@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.recovery;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.RECOVERY_IN_PROGRESS;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -64,7 +66,10 @@ final class WaitForRecovery implements Step {
             return Outcome.done();
         }
         return round.on(plan.members().get(0))
-                .againWithin(LeaveSteps.drainLimit(assignment), VxvmStepSentences.nobodyAdmitted(rows));
+                .againWithin(
+                        LeaveSteps.drainLimit(assignment),
+                        RECOVERY_IN_PROGRESS,
+                        VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {

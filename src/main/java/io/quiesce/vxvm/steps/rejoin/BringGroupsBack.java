@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.rejoin;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
+
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
@@ -53,10 +55,12 @@ final class BringGroupsBack implements Step {
         for (String name : LeaveRecord.lastFirst(record.applications())) {
             Optional<Application> application = application(round.node().cluster(), name);
             if (application.isEmpty()) {
-                return round.failed("%s was halted and is not in the inventory any more.".formatted(name));
+                return round.failed(
+                        NOT_IN_INVENTORY, "%s was halted and is not in the inventory any more.".formatted(name));
             }
             if (!application.get().mayRunOn(round.node().node())) {
                 return round.failed(
+                        NOT_IN_INVENTORY,
                         "%s was halted on this node, which the inventory no longer names for it.".formatted(name));
             }
             Optional<Outcome> unfinished = round.change(Verb.START, application.get(), () -> {});

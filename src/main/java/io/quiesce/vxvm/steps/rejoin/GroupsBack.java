@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.rejoin;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GROUP_FROZEN;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.hosts.ActReceipt;
@@ -40,7 +42,7 @@ final class GroupsBack {
 
     private static Outcome bring(NodeRound round, String host, String name, Optional<ServiceGroup> group) {
         if (group.isPresent() && group.get().frozen()) {
-            return round.failed(VxvmStepSentences.frozen(name));
+            return round.failed(GROUP_FROZEN, VxvmStepSentences.frozen(name));
         }
         String notOnline = "The service group %s is not online on the node.".formatted(name);
         if (group.isPresent() && isMoving(group.get(), host)) {

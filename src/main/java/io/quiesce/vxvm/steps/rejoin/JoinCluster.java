@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.rejoin;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
+
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
@@ -121,7 +123,7 @@ final class JoinCluster implements Step {
         Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
         return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
                 ? join(round, plan, verdict)
-                : round.failed(VxvmStepSentences.refusedForNothing(quiet));
+                : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.refusedForNothing(quiet));
     }
 
     private Outcome join(NodeRound round, RejoinPlan plan, NotJoined verdict) {

@@ -1,5 +1,10 @@
 package io.quiesce.vxvm.steps.state;
 
+import static io.quiesce.steps.support.StepFailureReason.CONNECTION_LOST;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
+
 import io.quiesce.basics.Durations;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
@@ -8,6 +13,7 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.hosts.ActReceipt;
 import io.quiesce.inventory.Application;
@@ -82,8 +88,8 @@ public record NodeRound(
         return switch (progress.state()) {
             case DONE -> Optional.empty();
             case DUE, PENDING -> Optional.of(steps.again(assignment));
-            case UNANSWERED -> Optional.of(disturbed(LeaveSteps.sentence(progress.problem())));
-            case FAILED -> Optional.of(failed(LeaveSteps.sentence(progress.problem())));
+            case UNANSWERED -> Optional.of(disturbed(progress.reason(), LeaveSteps.sentence(progress.problem())));
+            case FAILED -> Optional.of(failed(progress.reason(), LeaveSteps.sentence(progress.problem())));
         };
     }
 
@@ -102,7 +108,7 @@ public record NodeRound(
                 .latest(assignment, node, change)
                 .filter(sent -> sent.mayStillRun() || sent.isLost())
                 .map(sent -> sent.isLost()
-                        ? failed(label + " ended without an exit code, so its effect is unknown.")
+                        ? failed(CONNECTION_LOST, label + " ended without an exit code, so its effect is unknown.")
                         : againOrFailed(label + " has not ended."));
     }
 
@@ -117,39 +123,41 @@ public record NodeRound(
         Optional<Duration> waited = steps.overdueWait(assignment);
         return waited.isEmpty()
                 ? steps.again(assignment)
-                : failed("%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
+                : failed(TIMED_OUT, "%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
-    public Outcome againWithin(Duration limit, String ifOverdue) {
-        return steps.timeSince(assignment.since()).compareTo(limit) < 0 ? steps.again(assignment) : failed(ifOverdue);
+    public Outcome againWithin(Duration limit, FailureReason reason, String ifOverdue) {
+        return steps.timeSince(assignment.since()).compareTo(limit) < 0
+                ? steps.again(assignment)
+                : failed(reason, ifOverdue);
     }
 
     public Outcome refused(String text, String refusal) {
-        return failed(text + ": " + LeaveSteps.sentence(refusal));
+        return failed(REQUEST_REFUSED, text + ": " + LeaveSteps.sentence(refusal));
     }
 
     /** Fails the step, so that the operator decides how to go on. */
-    public Outcome failed(String text) {
-        return Outcome.failed(failure(text));
+    public Outcome failed(FailureReason reason, String text) {
+        return Outcome.failed(failure(reason, text));
     }
 
     public Outcome unanswered(NotRead<?> reading) {
-        return disturbed(LeaveSteps.sentence(reading.why()));
+        return disturbed(NO_ANSWER, LeaveSteps.sentence(reading.why()));
     }
 
     /** Reports a failure that may be temporary. The operator decides if it does not clear soon. */
-    public Outcome disturbed(String text) {
-        return Outcome.disturbed(failure(text));
+    public Outcome disturbed(FailureReason reason, String text) {
+        return Outcome.disturbed(failure(reason, text));
     }
 
     public AgreedUse agreedUse() {
         return steps.agreedUse(runId());
     }
 
-    private Failure failure(String text) {
+    private Failure failure(FailureReason reason, String text) {
 
-        Failure failure = Failure.of(step, text).onNodes(List.of(node.node()));
+        Failure failure = Failure.of(reason, step, text).onNodes(List.of(node.node()));
         return whatSkipMeans == null ? failure : failure.skippedBy(whatSkipMeans);
     }
 }

@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.flush;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -131,7 +133,7 @@ class PlannedFlushTest {
         FlushAnswers answers = new FlushAnswers(PLAN, sample(Map.of("a", "e1"), left), Set.of(), Set.of());
         Failure failure = FlushSentences.undeleted("step", answers, List.of(left));
 
-        assertThat(failure.text()).contains("could not be deleted on 1 volume: vp1/a on e1");
+        assertThatFailure(failure).hasReason(SNAPSHOTS_LEFT).mentions("vp1/a", "e1");
         assertThat(failure.whatSkipMeans()).contains("snapshot").doesNotContain("flushed");
     }
 }

@@ -1,10 +1,10 @@
 package io.quiesce.openvstorage.steps.restart;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,9 +35,7 @@ class RestartSelectionTest {
     @ParameterizedTest
     @CsvSource({"all, ''", "'', ''", "masters, ''", "masters, 2", "masters, -1", "masters, all"})
     void nothingSelectedNeverMeansAll(String group, String position) {
-        assertThatThrownBy(() -> RestartSelection.of(PLAN, group, position))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageStartingWith("No node was selected.");
+        assertThatRefusal(() -> RestartSelection.of(PLAN, group, position)).hasReason(NO_NODE_SELECTED);
     }
 
     private static Target at(String node) {

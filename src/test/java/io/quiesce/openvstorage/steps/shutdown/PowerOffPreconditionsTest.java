@@ -1,5 +1,13 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.VPOOL_NOT_LISTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult;
@@ -7,6 +15,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureAssert;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -85,8 +94,12 @@ class PowerOffPreconditionsTest {
                 .toList();
     }
 
+    private static FailureAssert assertThatOwed(PowerOffPreconditions debts, BeforePowerOff seen) {
+        return assertThatFailure(debts.first(seen).orElseThrow());
+    }
+
     private static Optional<String> owed(PowerOffPreconditions debts, BeforePowerOff seen) {
-        return debts.first(seen).map(Failure::text);
+        return debts.first(seen).map(Failure::code);
     }
 
     // Volumes
@@ -98,15 +111,14 @@ class PowerOffPreconditionsTest {
 
     @Test
     void aRunWithoutAFlushOwesEveryVolumeOfItsPlan() {
-        assertThat(owed(debts(), flushed(false)))
-                .contains(
-                        "The plan promised to flush 3 volumes, and this run has not flushed any: vp1/a, vp1/b, vp2/c. No node goes off before.");
+        assertThatOwed(debts(), flushed(false)).hasReason(FLUSH_NOT_BEGUN).mentions("3 volumes", "vp1/a, vp1/b, vp2/c");
     }
 
     @Test
     void unflushedVolumesAreOwedUnlessTwoPeopleGoOn() {
-        assertThat(owed(debts(), flushed(false, 3, 1)))
-                .contains("1 volume of this run is not flushed. No node goes off before.");
+        assertThatOwed(debts(), flushed(false, 3, 1))
+                .hasReason(FLUSH_UNFINISHED)
+                .mentions("1 volume");
         assertThat(owed(debts(), flushed(true, 3, 1))).isEmpty();
     }
 
@@ -150,8 +162,7 @@ class PowerOffPreconditionsTest {
     void whatPeopleLeftOutIsNotOwed() {
         assertThat(owed(debts("vp1/a", "vp1/b", "m1"), flushed(false))).isEmpty();
         assertThat(owed(debts("vp1", "vp2"), flushed(false))).isEmpty();
-        assertThat(owed(debts("e1"), flushed(false)))
-                .hasValueSatisfying(text -> assertThat(text).contains("1 volume,"));
+        assertThatOwed(debts("e1"), flushed(false)).hasReason(FLUSH_NOT_BEGUN).mentions("1 volume", "vp2/c");
     }
 
     private static BeforePowerOff withVolume(VolumeState state, boolean forced, String... snapshots) {
@@ -171,9 +182,9 @@ class PowerOffPreconditionsTest {
 
     @Test
     void anArrivingSnapshotIsAwaitedUnlessTwoPeopleGoOn() {
-        assertThat(owed(debts(), withVolume(VolumeState.PENDING, false)))
-                .contains(
-                        "A new snapshot is on its way to the backend: vp1/a. No node goes off before it has arrived.");
+        assertThatOwed(debts(), withVolume(VolumeState.PENDING, false))
+                .hasReason(SNAPSHOT_IN_TRANSFER)
+                .mentions("vp1/a");
         assertThat(debts().isOnItsWay(withVolume(VolumeState.PENDING, false))).isTrue();
         assertThat(owed(debts(), withVolume(VolumeState.PENDING, true))).isEmpty();
         assertThat(owed(debts("vp1/a"), withVolume(VolumeState.PENDING, false))).isEmpty();
@@ -193,13 +204,14 @@ class PowerOffPreconditionsTest {
                         Map.of(),
                         Optional.empty())))
                 .hasValueSatisfying(
-                        failure -> assertThat(failure.whatSkipMeans()).isEqualTo("The nodes stay on."));
+                        failure -> assertThat(failure.whatSkipMeans()).isEqualTo(PowerOffSentences.ALL_STAY_ON));
     }
 
     @Test
     void aSnapshotOfThisRunIsOwed() {
-        assertThat(owed(debts(), withVolume(VolumeState.PRESENT, false, "quiesce-1")))
-                .contains("Snapshots of this run are still there: vp1/a. No node goes off before they are gone.");
+        assertThatOwed(debts(), withVolume(VolumeState.PRESENT, false, "quiesce-1"))
+                .hasReason(SNAPSHOTS_LEFT)
+                .mentions("vp1/a");
         assertThat(debts().isOnItsWay(withVolume(VolumeState.PENDING, false, "quiesce-1")))
                 .as("whether time alone mends it")
                 .isFalse();
@@ -221,8 +233,7 @@ class PowerOffPreconditionsTest {
     void beforeEachLaterNodeASnapshotThatIsOnItsWayIsWaitedForToo() {
         VolumeSample busy = withVolume(VolumeState.PENDING, false).volumes().orElseThrow();
 
-        assertThat(owed(debts(), later(busy)))
-                .hasValueSatisfying(text -> assertThat(text).contains("A new snapshot is on its way", "vp1/a"));
+        assertThatOwed(debts(), later(busy)).hasReason(SNAPSHOT_IN_TRANSFER).mentions("vp1/a");
         assertThat(owed(debts(), later(NO_SNAPSHOTS))).as("the flush was seen").isEmpty();
     }
 
@@ -238,7 +249,9 @@ class PowerOffPreconditionsTest {
     void aSilentVPoolStopsANodeOnlyWhileAllMastersAreOn() {
         VolumeSample silent = new VolumeSample(List.of(), Map.of(), Map.of(), Set.of("vp2"), Map.of());
 
-        assertThat(owed(withoutMasters(), later(silent))).contains("No node could list the volumes of vp2.");
+        assertThatOwed(withoutMasters(), later(silent))
+                .hasReason(VPOOL_NOT_LISTED)
+                .mentions("vp2");
         assertThat(owed(withoutMasters("m1"), later(silent))).isEmpty();
     }
 
@@ -274,9 +287,7 @@ class PowerOffPreconditionsTest {
     void aNodeWhoseLibvirtDoesNotAnswerIsNotFreeOfMachines() {
         BeforePowerOff seen = withMachines(Map.of(), Map.of(E1, "libvirt did not answer: no answer in 30 s"));
 
-        assertThat(owed(debts(), seen))
-                .contains(
-                        "e1: whether virtual machines run there is not known: libvirt did not answer: no answer in 30 s.");
+        assertThatOwed(debts(), seen).hasReason(GUESTS_MAY_RUN).isOn("e1").mentions("no answer in 30 s");
         assertThat(debts("e1").first(seen)).isEmpty();
     }
 
@@ -308,7 +319,10 @@ class PowerOffPreconditionsTest {
                                 Map.of(),
                                 lost)))
                 .hasValueSatisfying(failure -> {
-                    assertThat(failure.text()).isEqualTo("m1: 1 of 3 masters would be left.");
+                    assertThatFailure(failure)
+                            .hasReason(QUORUM_AT_RISK)
+                            .isOn("m1")
+                            .mentions("1 of 3");
                     assertThat(failure.whatSkipMeans()).isEqualTo("The server stays on.");
                 });
     }

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import java.util.List;
@@ -46,10 +46,10 @@ class PowerOffSelectionTest {
 
     @Test
     void neverReadsNothingAsAll() {
-        refuses("", "", "group is ''");
-        refuses("everything", "", "group is 'everything'");
-        refuses("masters", "", "position is ''");
-        refuses("masters", "all", "position is 'all'");
+        refuses("", "", "''");
+        refuses("everything", "", "'everything'");
+        refuses("masters", "", "''");
+        refuses("masters", "all", "'all'");
     }
 
     /** The group is a process variable, which others can overwrite. */
@@ -79,20 +79,20 @@ class PowerOffSelectionTest {
                 "c1", "b1", List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(),
                 List.of());
 
-        assertThatThrownBy(() -> PowerOffSelection.of(none, "server", ""))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageContaining("has 0 nodes to power off");
+        assertThatRefusal(() -> PowerOffSelection.of(none, "server", ""))
+                .hasReason(NO_NODE_SELECTED)
+                .mentions("b1", "0");
     }
 
     @Test
     void refusesAPlaceThatThePlanDoesNotHave() {
-        refuses("masters", "2", "the plan has 2 masters");
-        refuses("masters", "-1", "the plan has 2 masters");
+        refuses("masters", "2", "2 masters");
+        refuses("masters", "-1", "2 masters");
     }
 
-    private static void refuses(String group, String position, String sentence) {
-        assertThatThrownBy(() -> PowerOffSelection.of(PLAN, group, position))
-                .isInstanceOf(StepRefused.class)
-                .hasMessageContaining(sentence);
+    private static void refuses(String group, String position, String value) {
+        assertThatRefusal(() -> PowerOffSelection.of(PLAN, group, position))
+                .hasReason(NO_NODE_SELECTED)
+                .mentions(value);
     }
 }

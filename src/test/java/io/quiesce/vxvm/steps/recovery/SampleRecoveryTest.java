@@ -1,6 +1,7 @@
 package io.quiesce.vxvm.steps.recovery;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -40,7 +41,7 @@ class SampleRecoveryTest {
         Outcome outcome =
                 step.run(new Assignment(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null));
 
-        assertThat(outcome).isInstanceOf(Outcome.Failed.class);
+        assertThatFailure(outcome).hasReason(NOT_IN_INVENTORY).mentions("vx");
         assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records)
                 .check(RUN, "abandon", new DecisionScope("sampleRecovery", Set.of())));
         assertThatExceptionOfType(DecisionRefused.class).isThrownBy(() -> new LeaveFailureRule(records)

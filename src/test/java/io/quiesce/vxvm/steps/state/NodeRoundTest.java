@@ -1,5 +1,7 @@
 package io.quiesce.vxvm.steps.state;
 
+import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.Command;
@@ -44,7 +46,9 @@ class NodeRoundTest {
         nodes.when("running").exits(1, "", "");
 
         assertThat(halt(Set.of("vx1"), 59)).containsInstanceOf(Outcome.Again.class);
-        assertThat(halt(Set.of("vx1"), 61)).containsInstanceOf(Outcome.Failed.class);
+        assertThatFailure(halt(Set.of("vx1"), 61).orElseThrow())
+                .hasReason(TIMED_OUT)
+                .isOn("vx1");
 
         nodes.when("halt").prints("");
         assertThat(halt(Set.of("vx1"), 62)).isEmpty();
@@ -63,7 +67,8 @@ class NodeRoundTest {
         round("first", 0).send(UNMOUNT);
 
         assertThat(round("first", 9).awaitEnd(UNMOUNT, "It")).containsInstanceOf(Outcome.Again.class);
-        assertThat(round("first", 11).awaitEnd(UNMOUNT, "It")).containsInstanceOf(Outcome.Failed.class);
+        assertThatFailure(round("first", 11).awaitEnd(UNMOUNT, "It").orElseThrow())
+                .hasReason(TIMED_OUT);
         assertThat(round("retry", 0).awaitEnd(UNMOUNT, "It")).containsInstanceOf(Outcome.Again.class);
 
         nodes.when(".*umount /data").prints("");

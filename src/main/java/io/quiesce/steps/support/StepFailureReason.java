@@ -1,0 +1,62 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.execution.api.FailureReason;
+
+/** Why a step of any stack fails. If nodes fail for different reasons, a failure has that of the first node. */
+public enum StepFailureReason implements FailureReason {
+    /** The run has no plan, or nobody has approved it. */
+    PLAN_NOT_APPROVED,
+    /** The stored plan or its fingerprint is not the approved one. */
+    PLAN_ALTERED,
+    /** The plan is not for the cluster that the run has locked. */
+    PLAN_FOR_OTHER_CLUSTER,
+    /** A new survey found changes since the approval. */
+    PLAN_OUTDATED,
+    /** The approved plan does not list what the step would do. */
+    NOT_IN_PLAN,
+    /** The step needs a decision that nobody has made, or that nobody has confirmed. */
+    NOT_CONFIRMED,
+    /** A node has rebooted since the plan was made. */
+    UNEXPECTED_REBOOT,
+    /** The step's inputs select no node. */
+    NO_NODE_SELECTED,
+    /** An input is invalid, or a placeholder cannot be filled in. */
+    INVALID_INPUT,
+    /** A node could not be asked, or its answer says nothing about its state. */
+    NO_ANSWER,
+    /** A command did not reach its node. */
+    NOT_SENT,
+    /** The connection broke, or the command ended without an exit code. */
+    CONNECTION_LOST,
+    /** A command did not end in time, or the awaited state was not reached in time. */
+    TIMED_OUT,
+    /** A command ended with an exit code that does not count as success. */
+    UNEXPECTED_EXIT_CODE,
+    /** A command succeeded, but an application is not in the expected state. */
+    NO_EFFECT,
+    /** The check before a command failed, or no node could run it. */
+    CHECK_BEFORE_FAILED,
+    /** The check after a command did not succeed in time. */
+    CHECK_AFTER_FAILED,
+    /** A command's output does not have the expected form, or is too long to keep. */
+    UNREADABLE_ANSWER,
+    /** The nodes gave different answers. */
+    ANSWERS_DIFFER,
+    /** A command reported that nothing is left, but printed an error. */
+    ERROR_OUTPUT,
+    /** A node could not be asked to shut down, or must not be asked. */
+    SHUTDOWN_NOT_REQUESTED,
+    /** A node did not go down in time. */
+    NODE_NOT_DOWN,
+    /** A BMC refused the login, so the power state is unknown. */
+    BMC_LOGIN_REFUSED,
+    /** Quiesce could not switch a node on. */
+    NODE_NOT_SWITCHED_ON,
+    /** A node did not answer in time after it was switched on. */
+    NODE_NOT_UP;
+
+    @Override
+    public String prefix() {
+        return "step";
+    }
+}

@@ -1,0 +1,29 @@
+package io.quiesce.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.execution.api.FailureReason;
+import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.vxvm.steps.state.VxvmFailureReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FailureReasonsTest {
+
+    /** Diagrams and programs compare codes as text, so renaming a constant would break them. */
+    @Test
+    void codesAreThePublishedOnes() throws IOException {
+        Stream<String> codes = Stream.<FailureReason[]>of(
+                        StepFailureReason.values(), OpenVStorageFailureReason.values(), VxvmFailureReason.values())
+                .flatMap(Stream::of)
+                .map(FailureReason::code);
+
+        assertThat(codes)
+                .containsExactlyInAnyOrderElementsOf(
+                        Files.readAllLines(Path.of("src/test/resources/failure-codes.txt")));
+    }
+}
