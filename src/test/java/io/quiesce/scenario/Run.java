@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.execution.api.FailureAssert;
+import io.quiesce.execution.api.FailureReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,9 +64,26 @@ public final class Run {
         return new Run(port, begun.at("/0/id").asText(), businessKey.split("/")[0]);
     }
 
-    /** Asserts that a step has failed with these words, and decides as the operator. */
-    public void resolveFailure(String words, String decision) {
-        assertThat(shown("Task_ResolveFailure", "failure").toString()).contains(words);
+    /** Waits until the run asks about a failure. */
+    public FailureAssert assertThatFailure() {
+        return FailureAssert.assertThatVariable(
+                shown("Task_ResolveFailure", "failure").asText());
+    }
+
+    /** Asserts that a step has failed for this reason, and decides as the operator. */
+    public void resolveFailure(FailureReason reason, String decision) {
+        assertThatFailure().hasReason(reason);
+        decide("operator", "Task_ResolveFailure", decision);
+    }
+
+    public void resolveFailure(FailureReason reason, String node, String decision) {
+        assertThatFailure().isOn(node);
+        resolveFailure(reason, decision);
+    }
+
+    /** Asserts that a step's failure has this value, such as a node or a host's output, and decides as the operator. */
+    public void resolveFailure(String value, String decision) {
+        assertThat(shown("Task_ResolveFailure", "failure").toString()).contains(value);
         decide("operator", "Task_ResolveFailure", decision);
     }
 

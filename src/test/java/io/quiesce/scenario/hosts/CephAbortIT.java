@@ -1,5 +1,6 @@
 package io.quiesce.scenario.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -58,7 +59,7 @@ class CephAbortIT extends CephScenarioIT {
     void aHostThatStayedOnIsTakenBackAfterAbandonedRuns() {
         hosts.fault("ce-1", "ignores-shutdown", Map.of());
         Run first = approved("ceph-stop-host", of("ce-1"));
-        assertThat(first.shown("Task_ResolveFailure", "failure").toString()).contains("ce-1: it still answers");
+        first.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("ce-1");
         first.decide("operator", "Task_ResolveFailure", "abandon");
         assertEnd(first, "End_StopAbandoned");
 

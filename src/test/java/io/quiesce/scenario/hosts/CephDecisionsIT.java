@@ -1,5 +1,7 @@
 package io.quiesce.scenario.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -88,7 +90,7 @@ class CephDecisionsIT extends CephScenarioIT {
         exceedTimeLimit(run, "Task_StopMonitors");
         run.resolveFailure("ce-3: ", "retry");
         hosts.mend("ce-3", "drops-line");
-        run.resolveFailure("ce-4: it still answers", "skip");
+        run.resolveFailure(NODE_NOT_DOWN, "ce-4", "skip");
 
         assertEnd(run, "End_ClusterIsOff");
         assertThat(run.ending()).isEqualTo("Ceph cluster is off, 1 node stays on, 1 step was left out");
@@ -218,8 +220,8 @@ class CephDecisionsIT extends CephScenarioIT {
         run.write(Map.of("planHash", "0".repeat(64)));
         run.approve();
 
-        run.resolveFailure("The plan is not the one that operator approved", "skip");
-        run.resolveFailure("The plan is not the one that operator approved", "abandon");
+        run.resolveFailure(PLAN_ALTERED, "skip");
+        run.resolveFailure(PLAN_ALTERED, "abandon");
         assertEnd(run, "End_RestartAbandoned");
         assertThat(hosts.off()).containsExactlyElementsOf(CEPH);
     }
@@ -234,7 +236,7 @@ class CephDecisionsIT extends CephScenarioIT {
         run.write(Map.of("planHash", "0".repeat(64)));
         monitors.forEach(node -> hosts.mend(node, "odd-output"));
 
-        run.resolveFailure("The plan is not the one that operator approved", "abandon");
+        run.resolveFailure(PLAN_ALTERED, "abandon");
         assertEnd(run, "End_RestartAbandoned");
         assertThat(jdbc.sql("select step from command where root_id = ?")
                         .param(run.id())

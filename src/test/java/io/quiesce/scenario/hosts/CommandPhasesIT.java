@@ -1,5 +1,6 @@
 package io.quiesce.scenario.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Run;
@@ -33,11 +34,11 @@ class CommandPhasesIT extends DrawnScenarioIT {
         Run run = start("hosts-backup", START);
         run.approve();
 
-        run.resolveFailure("db-2: it has not ended", "retry");
-        run.resolveFailure("db-2: it has not ended", "wait");
+        run.resolveFailure(TIMED_OUT, "db-2", "retry");
+        run.resolveFailure(TIMED_OUT, "db-2", "wait");
         run.awaitTask("Task_ResolveFailure");
         byHand("db-2", ": > released");
-        run.resolveFailure("db-2: it has not ended", "wait");
+        run.resolveFailure(TIMED_OUT, "db-2", "wait");
         run.awaitTask("Task_ResolveFailure");
 
         assertThat(byHand("db-1", "cat backup.log")).isEqualTo("begin\nend\n");

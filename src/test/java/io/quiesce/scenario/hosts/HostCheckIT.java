@@ -1,5 +1,6 @@
 package io.quiesce.scenario.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_REBOOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -102,7 +103,7 @@ class HostCheckIT extends ScenarioIT {
         powerCycle(lab, "hosts-lab", List.of("db-2"));
 
         run.approve();
-        run.resolveFailure("db-2 has rebooted", "retry");
+        run.resolveFailure(UNEXPECTED_REBOOT, "db-2", "retry");
 
         assertThat(run.end()).isEqualTo("End_HostsAreOff");
         assertThat(lab.off()).containsExactly("db-2");

@@ -1,5 +1,7 @@
 package io.quiesce.scenario.hosts;
 
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -79,10 +81,10 @@ class HostsIT extends ScenarioIT {
         hosts.fault("db-1", "service-will-not-stop", Map.of());
         Run run = approvedRun("hosts-shutdown");
 
-        run.resolveFailure("ledger could not be halted", "retry");
+        run.resolveFailure(UNEXPECTED_EXIT_CODE, "db-1", "retry");
         run.awaitTask("Task_ResolveFailure");
         assertThat(hosts.effects()).isEmpty();
-        run.resolveFailure("ledger could not be halted", "skip");
+        run.resolveFailure(UNEXPECTED_EXIT_CODE, "db-1", "skip");
 
         assertEnd(run, "End_HostsAreOff");
         assertThat(hosts.off()).containsExactly("db-1", "db-2");
@@ -93,7 +95,7 @@ class HostsIT extends ScenarioIT {
         hosts.fault("db-2", "ignores-shutdown", Map.of());
         Run run = approvedRun("hosts-shutdown");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("db-2: it still answers");
+        run.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("db-2");
         assertThat(hosts.off()).containsExactly("db-1");
         hosts.mend("db-2", "ignores-shutdown");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -108,7 +110,7 @@ class HostsIT extends ScenarioIT {
     void aRestartStartsApplicationsThatAnAbandonedShutdownHalted() {
         hosts.fault("db-2", "ignores-shutdown", Map.of());
         Run shutdown = approvedRun("hosts-shutdown");
-        shutdown.resolveFailure("db-2: it still answers", "abandon");
+        shutdown.resolveFailure(NODE_NOT_DOWN, "db-2", "abandon");
         assertEnd(shutdown, "End_ShutdownAbandoned");
         hosts.mend("db-2", "ignores-shutdown");
 
@@ -133,7 +135,7 @@ class HostsIT extends ScenarioIT {
     void aRunThatIsAbortedOrGivenUpEarlyLeavesTheHostsAsTheyAre() {
         hosts.fault("db-1", "service-will-not-stop", Map.of());
         Run refused = approvedRun("hosts-shutdown");
-        refused.resolveFailure("ledger could not be halted", "abandon");
+        refused.resolveFailure(UNEXPECTED_EXIT_CODE, "db-1", "abandon");
         assertEnd(refused, "End_ShutdownAbandoned");
 
         Run shutdown = approvedRun("hosts-shutdown");

@@ -1,5 +1,6 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -100,8 +101,7 @@ class DecisionsIT extends ScenarioIT {
         hosts.fault("ovs-e1", "libvirt-down", Map.of());
         hosts.mend("ovs-m2", "frozen-flush");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("ovs-e1: whether virtual machines run there is not known");
+        run.assertThatFailure().hasReason(GUESTS_MAY_RUN).isOn("ovs-e1");
         assertThat(hosts.effects("shutdown requested")).isEmpty();
         run.decide("operator", "Task_ResolveFailure", "skip");
 

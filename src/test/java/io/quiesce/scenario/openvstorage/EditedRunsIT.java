@@ -1,5 +1,6 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.EARLIER_NODE_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,8 +92,7 @@ class EditedRunsIT extends ScenarioIT {
     void noMasterGoesOffBeforeTheExtrasWhereTheirPhaseWasTakenOut() {
         Run run = approvedRun(EditedShutdown.withoutExtras());
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("it is not down, and the plan has it go before");
+        run.assertThatFailure().hasReason(EARLIER_NODE_UP);
         assertThat(hosts.off()).isEmpty();
         run.decide("operator", "Task_ResolveFailure", "abandon");
 

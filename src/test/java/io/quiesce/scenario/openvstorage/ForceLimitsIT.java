@@ -1,5 +1,7 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,8 +32,7 @@ class ForceLimitsIT extends ScenarioIT {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
         run.decide("approver", "Task_ConfirmForce", "confirm");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("A new snapshot is on its way to the backend");
+        run.assertThatFailure().hasReason(SNAPSHOT_IN_TRANSFER);
         assertThat(hosts.off()).isEmpty();
     }
 
@@ -44,7 +45,7 @@ class ForceLimitsIT extends ScenarioIT {
                 .update();
         run.decide("approver", "Task_ConfirmForce", "confirm");
 
-        run.resolveFailure("not on the confirmed list", "retry");
+        run.resolveFailure(FLUSH_UNFINISHED, "retry");
         assertThat(hosts.off()).isEmpty();
         run.decide("operator", "Task_DecideLongFlush", "proceed");
         run.decide("approver", "Task_ConfirmForce", "confirm");

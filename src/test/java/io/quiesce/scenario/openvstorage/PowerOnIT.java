@@ -1,6 +1,7 @@
 package io.quiesce.scenario.openvstorage;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
+import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -269,7 +270,7 @@ class PowerOnIT extends ScenarioIT {
 
         write("group", "all");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("No node was selected", "'all'");
+        run.assertThatFailure().hasReason(NO_NODE_SELECTED).mentions("'all'");
         run.decide("operator", "Task_ResolveFailure", "retry");
         run.awaitTask("Task_ResolveFailure");
         write("group", "extras");

@@ -1,5 +1,6 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.BOOT_NOT_FORCED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -439,8 +440,7 @@ class RabbitMqIT extends ScenarioIT {
         Run run = run();
         force(run);
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("ovs-m3: this RabbitMQ does not know force_boot, which came with 3.4");
+        run.assertThatFailure().hasReason(BOOT_NOT_FORCED).isOn("ovs-m3").mentions("force_boot", "3.4");
         run.decide("operator", "Task_ResolveFailure", "retry");
         force(run);
         run.decide("operator", "Task_ResolveFailure", "skip");

@@ -1,5 +1,10 @@
 package io.quiesce.scenario.openvstorage;
 
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
+import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,7 +91,7 @@ class ShutdownIT extends ScenarioIT {
         byHand("ovs-e1", "virsh start web01");
         hosts.mend("ovs-m2", "frozen-flush");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("ovs-e1: web01: not at rest");
+        run.assertThatFailure().hasReason(GUESTS_MAY_RUN).isOn("ovs-e1").mentions("web01");
         assertThat(hosts.effects("shutdown requested")).isEmpty();
         byHand("ovs-e1", "virsh destroy web01");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -258,15 +263,15 @@ class ShutdownIT extends ScenarioIT {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
         Run run = startAndApprove();
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("ovs-e2", "still answers");
+        run.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("ovs-e2");
         assertThat(hosts.off()).containsExactly("ovs-e1");
         hosts.mend("ovs-e2", "ignores-shutdown");
         hosts.fault("ovs-m3", "unreachable", Map.of());
         run.decide("operator", "Task_ResolveFailure", "retry");
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("ovs-m3", "could not be asked to go off"));
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> run.assertThatFailure()
+                .hasReason(SHUTDOWN_NOT_REQUESTED)
+                .isOn("ovs-m3"));
         assertThat(hosts.off()).doesNotContain("ovs-m3");
         hosts.mend("ovs-m3", "unreachable");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -280,14 +285,13 @@ class ShutdownIT extends ScenarioIT {
     void waitsForASnapshotThatWasBegunAfterTheFirstNodeWentOff() {
         hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
         Run run = startAndApprove();
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("ovs-e2", "still answers");
+        run.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("ovs-e2");
         hosts.fault("ovs-m1", "previous-snapshot-pending", Map.of("seconds", 600));
         hosts.mend("ovs-e2", "ignores-shutdown");
         run.decide("operator", "Task_ResolveFailure", "retry");
 
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("A new snapshot is on its way to the backend"));
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> run.assertThatFailure().hasReason(SNAPSHOT_IN_TRANSFER));
         assertThat(hosts.off()).containsExactly("ovs-e1");
         hosts.mend("ovs-m1", "previous-snapshot-pending");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -360,7 +364,7 @@ class ShutdownIT extends ScenarioIT {
         run.write(Map.of("cluster", "another-cluster", "planHash", "made-up"));
         run.approve();
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("The plan is not the one that");
+        run.assertThatFailure().hasReason(PLAN_ALTERED);
         assertThat(hosts.effects()).noneMatch(effect -> !effect.effect().startsWith("service"));
         run.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(run.end()).isEqualTo("End_ShutdownWasAbandoned");

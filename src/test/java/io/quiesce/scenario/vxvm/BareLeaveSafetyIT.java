@@ -1,5 +1,11 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
+import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_REBOOT;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NO_SUCCESSOR;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -191,9 +197,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
     void aPersonDecidesWhenALeaveIsKeptFromBeingSentForTooLong() {
         Run run = heldUpLeave(Map.of("drainLimit", "PT4S"));
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains(
-                        "has not been asked to leave: another reconfiguration is running, as seen from vb-2 and vb-1");
+        run.assertThatFailure().hasReason(LEAVE_BLOCKED).mentions("vb-2 and vb-1");
         run.decide("operator", "Task_ResolveFailure", "abandon");
 
         run.decide("operator", "Task_DecidePutBack", "leave-as-is");
@@ -270,12 +274,11 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         awaitUntil(() -> answers("vb-1"));
 
         run.approve();
-        run.resolveFailure("vb-1 has rebooted", "retry");
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("has become the master");
+        run.resolveFailure(UNEXPECTED_REBOOT, "vb-1", "retry");
+        run.assertThatFailure().hasReason(NO_SUCCESSOR);
         run.decide("operator", "Task_ResolveFailure", "skip");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains("vb-1, which was to stay, is out of the cluster");
+        run.assertThatFailure().hasReason(LEAVE_BLOCKED).mentions("vb-1");
         assertNobodyWasAskedToLeave();
         run.decide("operator", "Task_ResolveFailure", "abandon");
         run.decide("operator", "Task_DecidePutBack", "leave-as-is");
@@ -315,7 +318,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
         run.approve();
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("has become the master");
+        run.assertThatFailure().hasReason(NO_SUCCESSOR);
         assertNobodyWasAskedToLeave();
         byHand("vb-2", "vxclustadm setmaster vb-1");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -333,8 +336,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
 
         run.decide("operator", "Task_ResolveFailure", "retry");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains("is not asked to leave a second time");
+        run.assertThatFailure().hasReason(MEMBER_AGAIN);
         assertAskedOnce("vb-2");
         assertThat(happened("left cluster")).containsExactly("vb-2");
     }
@@ -369,8 +371,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         // the refusal comes late, after 40 seconds of lab time
         Run run = refusedLeave(40);
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains("refused", "shared volumes are open");
+        run.assertThatFailure().hasReason(REQUEST_REFUSED).mentions("shared volumes are open");
         assertThat(hosts.effects("leave begun")).isEmpty();
         hosts.mend("vb-2", "process-holder");
         run.decide("operator", "Task_ResolveFailure", "retry");
@@ -579,8 +580,7 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         run.write(Map.of("planHash", "0".repeat(64)));
         run.approve();
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains("The plan is not the one that operator approved");
+        run.assertThatFailure().hasReason(PLAN_ALTERED);
         run.decide("operator", "Task_ResolveFailure", "abandon");
         run.decide("operator", "Task_DecidePutBack", "leave-as-is");
         assertEnd(run, "End_LeaveWasAbandoned");

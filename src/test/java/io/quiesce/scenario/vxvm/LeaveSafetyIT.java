@@ -1,5 +1,6 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -177,7 +178,7 @@ class LeaveSafetyIT extends VxScenarioIT {
         ShownFindings.of(run).assertHas(OpenVolumeCode.FOREIGN_KEY, "/oradata", "");
         run.approve();
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString()).contains("ora_mnt is not offline");
+        run.assertThatFailure().hasReason(TIMED_OUT).mentions("ora_mnt");
         assertNobodyWasAskedToLeave();
         assertThat(hosts.effects("forced unmount")).isEmpty();
         hosts.mend("vx-4", "mntlock");

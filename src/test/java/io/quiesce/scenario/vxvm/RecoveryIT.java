@@ -1,5 +1,6 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -177,8 +178,7 @@ class RecoveryIT extends VxScenarioIT {
         hosts.nodes().forEach(node -> hosts.fault(node, "unreachable", Map.of()));
         Run run = startAssessment("PT30M");
 
-        assertThat(run.shown("Task_ResolveFailure", "failure").toString())
-                .contains("No member of vx-lab says what has to be resynchronised", "vx-1: ", "; vx-4: ");
+        run.assertThatFailure().hasReason(NO_ANSWER).mentions("vx-lab", "vx-1", "vx-4");
         hosts.nodes().forEach(node -> hosts.mend(node, "unreachable"));
         run.decide("operator", "Task_ResolveFailure", "retry");
 

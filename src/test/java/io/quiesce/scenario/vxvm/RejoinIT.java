@@ -1,5 +1,6 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GROUP_FROZEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
@@ -266,7 +267,7 @@ class RejoinIT extends VxScenarioIT {
         hosts.fault("vx-1", "frozen-group", Map.of("group", "web_mnt"));
         Run rejoin = rejoining("vx-4");
 
-        assertThat(rejoin.shown("Task_ResolveFailure", "failure").asText()).contains("web_mnt is frozen");
+        rejoin.assertThatFailure().hasReason(GROUP_FROZEN).mentions("web_mnt");
         rejoin.decide("operator", "Task_ResolveFailure", "skip");
 
         assertEnd(rejoin, "End_NodeIsBackWithoutItsGroups");
