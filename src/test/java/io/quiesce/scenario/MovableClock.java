@@ -15,7 +15,7 @@ public final class MovableClock extends Clock {
     private volatile Duration ahead = Duration.ZERO;
 
     @TestConfiguration(proxyBeanMethods = false)
-    static class AsPrimaryBean {
+    public static class AsPrimaryBean {
         @Bean
         @Primary
         MovableClock movableClock() {

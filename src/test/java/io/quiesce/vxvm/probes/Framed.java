@@ -18,7 +18,7 @@ public final class Framed {
      *
      * @param name the part's name; a second word tells parts of the same name apart
      */
-    Framed part(String name, int code, String text) {
+    public Framed part(String name, int code, String text) {
         StringBuilder framed = new StringBuilder("@" + name.split(" ", 2)[0])
                 .append(' ')
                 .append(code)

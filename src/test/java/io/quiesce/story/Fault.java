@@ -1,0 +1,68 @@
+package io.quiesce.story;
+
+/** What can be wrong with a scripted node. A fault lasts until the story fixes it. */
+enum Fault {
+    // Any host
+
+    UNREACHABLE,
+    /** The node accepts the command and stays up. */
+    IGNORES_SHUTDOWN,
+    /** The node leaves the network and keeps its power. */
+    HANGS_IN_SHUTDOWN,
+    BMC_DEAD,
+    /** The clock is five minutes ahead, which adds a finding to a plan. */
+    CLOCK_SKEW,
+    APPLICATION_DOES_NOT_STOP,
+
+    // Ceph
+
+    /** The client keeps its RBD image open after its application has stopped. */
+    IMAGE_HELD,
+    OSD_STAYS_DOWN,
+    /** Ceph refuses to set noout. */
+    FLAGS_DENIED,
+    /** Each call of {@code ceph} on the node crashes. */
+    ODD_OUTPUT,
+
+    // Open vStorage
+
+    /** The guests of the node ignore the request to shut down. */
+    DEAF_GUESTS,
+    LIBVIRT_DOWN,
+    /** No snapshot of the node's volume reaches the backend. */
+    FROZEN_FLUSH,
+    /** A snapshot that somebody else made is still on its way to the backend. */
+    FOREIGN_SNAPSHOT,
+    HALTED_VOLUME,
+    /** The node's member of the Arakoon cluster voldrv does not answer. */
+    ARAKOON_DOWN,
+
+    // VxVM
+
+    /** The program dd has the volume journal open. */
+    JOURNAL_HELD,
+    /** The program rman has a file open in /data. */
+    MOUNT_HELD,
+    /** The kernel has the volume journal open, so no process is to blame. */
+    KERNEL_OPENER,
+    /** The program dd opens the volume journal just as the node begins to leave. */
+    REOPENED_AT_LEAVE,
+    /** Another node is joining the cluster. A leave that has begun pauses. */
+    OTHER_RECONFIGURATION,
+    /** Like {@link #OTHER_RECONFIGURATION}, but too late to pause a leave. */
+    LATE_RECONFIGURATION,
+    /** The node still shows the reason of an earlier leave. */
+    STALE_REASON,
+    /** The node counts a node as a member that has left. */
+    COUNTS_LEAVER,
+    /** As VxVM 3.1 does, the node refuses to leave while a volume is open. */
+    REFUSES_TO_LEAVE,
+    /** The volume journal is resynchronised once the other node is out. */
+    RESYNC,
+    /** Like {@link #RESYNC}, but over before any probe sees it. Only the counters of vxstat show it. */
+    BRIEF_RESYNC,
+    /** The members turn the node away because of a recovery, which passes with time. */
+    JOIN_TOO_EARLY,
+    /** The members turn the node away because of its protocol version. */
+    JOIN_REFUSED
+}

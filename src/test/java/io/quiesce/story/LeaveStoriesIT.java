@@ -1,0 +1,382 @@
+package io.quiesce.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A leave does no harm where no monitor controls CVM. There {@code vxclustadm stopnode} waits in the kernel, without limit
+ * and with no way back, until the last shared volume is closed.
+ */
+class LeaveStoriesIT extends Story<ScriptedVxvm> {
+
+    private static final String LEAVE = "vxvm-clean-leave";
+    private static final String REJOIN = "vxvm-rejoin";
+    private static final String LONG_DRAIN = "Task_DecideLongDrain";
+    private static final String LEFT_CLEANLY = "End_NodeHasLeftCleanly";
+    private static final String LEFT_NOT_CLEANLY = "End_NodeHasLeftNotCleanly";
+    private static final String JOURNAL = "datadg/journal";
+
+    LeaveStoriesIT() {
+        super(ScriptedVxvm::new);
+    }
+
+    /** Returns a run for vb-2 that waits for its approval. */
+    private StoryRun planned(String runbook) {
+        StoryRun run = start(runbook, Map.of("node", "vb-2", "drainLimit", "PT1M"));
+        run.asks("Task_ApprovePlan");
+        return run;
+    }
+
+    private void assertLeftCleanlyAndAskedOnce(StoryRun run) {
+        run.endsAt(LEFT_CLEANLY);
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
+
+    private void abandon(StoryRun run) {
+        run.asks("Task_ResolveFailure").answer("abandon");
+        run.asks("Task_DecidePutBack").answer("leave-as-is");
+        run.endsAt("End_LeaveWasAbandoned");
+        assertThat(hosts.changes("leave")).isEmpty();
+    }
+
+    // The plan
+
+    @Test
+    void neitherDoesANodeLeaveTwiceNorTheLastMemberAtAll() {
+        assertLeftCleanlyAndAskedOnce(planned(LEAVE).approve());
+
+        for (String node : hosts.nodes()) {
+            StoryRun run = start(LEAVE, Map.of("node", node));
+            run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+            run.endsAt("End_PlanWasRejected");
+        }
+
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vb-1, UNREACHABLE", "vb-2, UNREACHABLE", "vb-1, OTHER_RECONFIGURATION"})
+    void aPlanIsNotApprovedWhile(String node, Fault fault) {
+        hosts.fault(node, fault);
+        StoryRun run = planned(LEAVE);
+
+        run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+
+        run.endsAt("End_PlanWasRejected");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void anOldPlanIsShownAgainIfSomethingWasDoneByHandMeanwhile() {
+        StoryRun leave = planned(LEAVE);
+        time.pass(PLAN_AGES);
+        hosts.stopWorkload("batch");
+        leave.approve().asks("Task_ApprovePlan").answer("reject");
+        leave.endsAt("End_PlanWasRejected");
+
+        hosts.leaveByHand("vb-2");
+        StoryRun rejoin = planned(REJOIN);
+        time.pass(PLAN_AGES);
+        hosts.joinByHand("vb-2");
+        rejoin.approve().asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+
+        rejoin.endsAt("End_PlanWasRejected");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void editedVariablesDoNotChangeWhichNodeLeaves() {
+        StoryRun run = planned(LEAVE);
+
+        run.write(Map.of("node", "vb-1", "cluster", "ceph", "leftCleanly", true));
+
+        assertLeftCleanlyAndAskedOnce(run.approve());
+    }
+
+    @Test
+    void aPlanWithAnotherFingerprintIsNotActedUpon() {
+        StoryRun run = planned(LEAVE);
+        run.write(Map.of("planHash", "0".repeat(64)));
+
+        abandon(run.approve());
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    // Since the plan
+
+    @Test
+    void aNodeDoesNotLeaveIfWhoWasToStayHasGoneSinceThePlan() {
+        StoryRun run = planned(LEAVE);
+        hosts.rebootByHand("vb-1");
+
+        run.approve().asks("Task_ResolveFailure").answer("retry");
+        run.failsAt("Task_HandOverMaster").answer("skip");
+
+        assertThat(run.failsAt("Task_WaitUntilNodeMayLeave").shows("failure").toString())
+                .contains("vb-1");
+        abandon(run);
+    }
+
+    @Test
+    void aNodeThatBecameMasterAfterThePlanDoesNotLeaveUnasked() {
+        StoryRun run = planned(LEAVE);
+        hosts.makeMasterByHand("vb-2");
+
+        StoryRun.Question failure = run.approve().failsAt("Task_HandOverMaster");
+        assertThat(hosts.changes("leave")).isEmpty();
+        hosts.makeMasterByHand("vb-1");
+        failure.answer("retry");
+
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    // Open volumes
+
+    @Test
+    void whoAgreesThatOneVolumeIsCutOffDoesNotAgreeToAnother() {
+        hosts.fault("vb-2", Fault.MOUNT_HELD);
+        StoryRun run = planned(LEAVE).approve();
+        run.asks(LONG_DRAIN).answer("offline-anyway");
+        StoryRun.Question confirmation = run.asks("Task_ConfirmForce");
+        hosts.startWorkload("batch");
+        // sampling goes on while the approver reads the earlier list
+        run.waitsFor("volumes", JOURNAL);
+
+        confirmation.answerAs("approver", "confirm");
+
+        StoryRun.Question failure = run.asks("Task_ResolveFailure");
+        assertThat(failure.shows("failure").toString()).contains(JOURNAL).doesNotContain("rman");
+        assertThat(hosts.changes("leave")).isEmpty();
+        hosts.stopWorkload("batch");
+        hosts.fix("vb-2", Fault.MOUNT_HELD);
+        failure.answer("retry");
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    @Test
+    void aKernelOpenerThatAnApplicationHidFromThePlanIsWaitedFor() {
+        hosts.fault("vb-2", Fault.KERNEL_OPENER);
+        StoryRun run = planned(LEAVE).approve();
+
+        assertThat(run.asks(LONG_DRAIN).shows("drain").toString()).contains(JOURNAL, "unknown");
+        assertThat(hosts.changes()).containsExactly("halt batch");
+        hosts.fix("vb-2", Fault.KERNEL_OPENER);
+
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    @Test
+    void aNodeThatHasRefusedToLeaveMayStay() {
+        hosts.fault("vb-2", Fault.REFUSES_TO_LEAVE);
+        hosts.fault("vb-2", Fault.JOURNAL_HELD);
+        StoryRun run = planned(LEAVE).approve();
+
+        run.force(LONG_DRAIN, "offline-anyway");
+
+        run.failsAt("Task_LeaveCluster");
+        abandon(run);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", LONG_DRAIN, "Task_ResolveFailure"})
+    void aLeaveIsAbortedBeforeTheNodeWasAsked(String openQuestion) {
+        StoryRun run = planned(LEAVE);
+        hosts.fault("vb-2", Fault.JOURNAL_HELD);
+        run.approve().waitsFor("volumes", "dd");
+        if (openQuestion.equals("Task_ResolveFailure")) {
+            hosts.loseCommands("vb-2", "lsof");
+        }
+        run.until(openQuestion, () -> String.join("", run.questions()).equals(openQuestion));
+
+        run.abort();
+
+        run.endsAt("End_LeaveWasAborted");
+        assertThat(hosts.changes("leave")).isEmpty();
+        assertThat(run.notes()).contains("vb-2 is up").noneMatch(note -> note.startsWith("Left behind"));
+    }
+
+    // Before the node is asked to leave
+
+    /** Returns a run whose leave is held back by another reconfiguration. */
+    private StoryRun heldUpLeave() {
+        StoryRun run = planned(LEAVE);
+        hosts.fault("vb-1", Fault.OTHER_RECONFIGURATION);
+        run.approve().waitsFor("leave", "reconfiguration");
+        return run;
+    }
+
+    @Test
+    void aLeaveThatHasNotBeenSentWaitsVisiblyForWhateverIsInTheWay() {
+        StoryRun run = heldUpLeave();
+
+        hosts.startWorkload("batch");
+        run.waitsFor("leave", JOURNAL);
+        assertThat(hosts.changes("leave")).isEmpty();
+        hosts.fix("vb-1", Fault.OTHER_RECONFIGURATION);
+        hosts.stopWorkload("batch");
+
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    @Test
+    void aLeaveThatHasNotBeenSentCanBeAbortedAndSaysWhatItHasTaken() {
+        StoryRun run = heldUpLeave();
+
+        run.abort();
+
+        run.endsAt("End_LeaveWasAborted");
+        assertThat(hosts.changes()).containsExactly("halt batch", "unmount vb-2");
+        assertThat(run.notes()).anyMatch(note -> note.contains("batch") && note.contains("/data"));
+    }
+
+    @Test
+    void aPersonDecidesWhenALeaveIsKeptFromBeingSentForTooLong() {
+        StoryRun run = heldUpLeave();
+
+        run.failsAt("Task_WaitUntilNodeMayLeave");
+
+        abandon(run);
+    }
+
+    // Past the point of no return
+
+    @Test
+    void aLostLeaveIsSentAgainOnlyWhenTheVolumesAreClosed() {
+        hosts.loseCommands("vb-2", "stopnode");
+        StoryRun run = planned(LEAVE).approve();
+        run.until("a request", () -> !run.column("select line from command where root_id = ? and line like '%stopnode'")
+                .isEmpty());
+
+        hosts.fault("vb-2", Fault.JOURNAL_HELD);
+        hosts.fixConnection("vb-2");
+        run.waitsFor("leave", JOURNAL);
+        time.pass(Duration.ofMinutes(1));
+        assertThat(hosts.changes("leave")).isEmpty();
+        hosts.fix("vb-2", Fault.JOURNAL_HELD);
+
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    /** Returns a leave that has begun and waits, since a backup opened a volume in that moment. */
+    private StoryRun waitingLeave() {
+        hosts.fault("vb-2", Fault.REOPENED_AT_LEAVE);
+        StoryRun run = planned(LEAVE).approve();
+        run.waitsFor("leave", JOURNAL);
+        return run;
+    }
+
+    @Test
+    void aReasonOfAnEarlierLeaveIsNoProofWhileTheNodeIsAMember() {
+        hosts.fault("vb-2", Fault.STALE_REASON);
+        StoryRun run = waitingLeave();
+
+        time.pass(Duration.ofMinutes(1));
+        assertThat(run.column("select step from work where root_id = ?")).doesNotContain("Task_VerifyLeave");
+        hosts.fix("vb-2", Fault.REOPENED_AT_LEAVE);
+
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OTHER_RECONFIGURATION, true", "LATE_RECONFIGURATION, false"})
+    void aLeaveIsNotOverBeforeAnotherReconfigurationIs(Fault reconfiguration, boolean staysMember) {
+        StoryRun run = waitingLeave();
+        hosts.fault("vb-1", reconfiguration);
+        run.waitsFor("leave", "join");
+
+        hosts.fix("vb-2", Fault.REOPENED_AT_LEAVE);
+        time.pass(Duration.ofSeconds(30));
+        time.pass(Duration.ofSeconds(30));
+
+        assertThat(hosts.isMember("vb-2")).isEqualTo(staysMember);
+        assertThat(run.isLocked()).isTrue();
+        hosts.fix("vb-1", reconfiguration);
+        assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    // Left, but not cleanly
+
+    @Test
+    void aLeaveAfterWhichAVolumeIsResynchronisedWasNotClean() {
+        hosts.fault("vb-1", Fault.RESYNC);
+        StoryRun run = planned(LEAVE).approve();
+
+        run.waitsFor("recovery", JOURNAL);
+        hosts.fix("vb-1", Fault.RESYNC);
+
+        run.endsAt(LEFT_NOT_CLEANLY);
+        assertThat(run.lastSample("recovery")).isEqualTo("[]");
+    }
+
+    @Test
+    void aResynchronisationIsNoticedEvenAfterItsEnd() {
+        hosts.fault("vb-1", Fault.BRIEF_RESYNC);
+
+        planned(LEAVE).approve().endsAt(LEFT_NOT_CLEANLY);
+    }
+
+    @Test
+    void aLeaveThatASurvivorDeniesNeverEndsAsClean() {
+        hosts.fault("vb-1", Fault.COUNTS_LEAVER);
+        StoryRun run = planned(LEAVE).approve();
+
+        StoryRun.Question failure = run.failsAt("Task_VerifyLeave").refuses("operator", "abandon");
+        run.write(Map.of("leftCleanly", true));
+        failure.answer("skip");
+
+        run.endsAt(LEFT_NOT_CLEANLY);
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
+
+    @Test
+    void aNodeThatRejoinedBeforeTheProofIsNotAskedToLeaveAgain() {
+        hosts.fault("vb-1", Fault.COUNTS_LEAVER);
+        StoryRun run = planned(LEAVE).approve();
+        StoryRun.Question failure = run.failsAt("Task_VerifyLeave");
+        hosts.fix("vb-1", Fault.COUNTS_LEAVER);
+        hosts.joinByHand("vb-2");
+
+        failure.answer("retry");
+
+        run.failsAt("Task_LeaveCluster");
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
+
+    // The way back
+
+    /** Only this refusal passes with time, so the step retries the join without asking a person. */
+    @Test
+    void aNodeThatIsTurnedAwayWhileTheOthersRecoverIsAskedAgain() {
+        hosts.leaveByHand("vb-2");
+        hosts.fault("vb-2", Fault.JOIN_TOO_EARLY);
+        StoryRun run = planned(REJOIN).approve();
+
+        run.until("a second request", () -> hosts.changes("join").size() == 2);
+        hosts.fix("vb-2", Fault.JOIN_TOO_EARLY);
+
+        run.endsAt("End_NodeIsBack");
+        assertThat(run.decisions()).containsExactly("operator approve");
+    }
+
+    @Test
+    void anyOtherRefusalOfAJoinIsAPersonsDecision() {
+        hosts.leaveByHand("vb-2");
+        hosts.fault("vb-2", Fault.JOIN_REFUSED);
+        StoryRun run = planned(REJOIN).approve();
+
+        StoryRun.Question failure = run.failsAt("Task_JoinCluster");
+        assertThat(failure.shows("failure").toString()).contains("protocol version out of range");
+        hosts.fix("vb-2", Fault.JOIN_REFUSED);
+        failure.answer("retry");
+
+        run.endsAt("End_NodeIsBack");
+        assertThat(hosts.changes("join")).hasSize(2);
+    }
+}

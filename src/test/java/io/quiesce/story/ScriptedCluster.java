@@ -1,0 +1,309 @@
+package io.quiesce.story;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Output;
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.command.Target;
+import io.quiesce.vxvm.probes.Framed;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiFunction;
+
+/**
+ * The hosts of one cluster of {@code story/inventory.yml}: their power, identity, applications and faults. A subclass
+ * adds the state of a stack and the rules that answer its commands.
+ *
+ * <p>No shell runs: a rule gives the output of a whole command line. Scenarios in the lab test the lines themselves.
+ * Each change takes effect at once, unless a fault holds it up. One command is answered at a time.
+ */
+class ScriptedCluster implements CommandRunner {
+
+    private final String name;
+    private final List<String> nodes;
+    private final Clock clock;
+    private final ScriptedCommandRunner shells = new ScriptedCommandRunner();
+    private final Set<String> off = new TreeSet<>();
+    private final Set<String> halfDown = new HashSet<>();
+    private final Map<String, Integer> boots = new HashMap<>();
+    private final Set<List<Object>> faults = new HashSet<>();
+    private final Map<String, String> lostCommands = new HashMap<>();
+    private final Set<String> running = new HashSet<>();
+    private final List<String> changes = new ArrayList<>();
+
+    ScriptedCluster(String name, Clock clock, String... nodes) {
+        this.name = name;
+        this.nodes = List.of(nodes);
+        this.clock = clock;
+        on("true", (node, line) -> prints(""));
+        on("uname -n\n.*", (node, line) -> prints(node, machineId(node), bootId(node)));
+        on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));
+        on(".*section boot .*", (node, line) -> prints(identity(node)));
+        on(
+                ".*section room .*",
+                (node, line) ->
+                        prints(new Framed().part("missing", "").part("ps", "").part("room", "")));
+        on(".*\nshutdown -h now\n", (node, line) -> shutDown(node));
+    }
+
+    String name() {
+        return name;
+    }
+
+    List<String> nodes() {
+        return nodes;
+    }
+
+    // What a story does to the hosts
+
+    synchronized void fault(String node, Fault fault) {
+        faults.add(List.of(known(node), fault));
+    }
+
+    synchronized void fix(String node, Fault fault) {
+        if (!faults.remove(List.of(node, fault))) {
+            throw new IllegalArgumentException(node + " does not have the fault " + fault);
+        }
+        catchUp();
+    }
+
+    /** Cuts the connection before the node receives a command line with these words. */
+    synchronized void loseCommands(String node, String words) {
+        lostCommands.put(known(node), words);
+    }
+
+    synchronized void fixConnection(String node) {
+        lostCommands.remove(known(node));
+    }
+
+    synchronized void cutPower(String node) {
+        off.add(known(node));
+        halfDown.remove(node);
+        catchUp();
+    }
+
+    /** Starts an application or a guest, without recording a change. */
+    synchronized void startWorkload(String workload) {
+        running.add(workload);
+    }
+
+    synchronized void stopWorkload(String workload) {
+        running.remove(workload);
+        catchUp();
+    }
+
+    /** Reboots the node behind the back of a run. */
+    synchronized void rebootByHand(String node) {
+        cutPower(node);
+        boot(node);
+    }
+
+    // What a story asks of the hosts
+
+    synchronized List<String> off() {
+        return List.copyOf(off);
+    }
+
+    /** All changes in their order. Each reads like "halt ledger": one word, and its object. */
+    synchronized List<String> changes() {
+        return List.copyOf(changes);
+    }
+
+    /** The objects of the changes with this verb, in their order. */
+    List<String> changes(String verb) {
+        return changes().stream()
+                .filter(change -> change.startsWith(verb + " "))
+                .map(change -> change.substring(verb.length() + 1))
+                .toList();
+    }
+
+    // For the stacks
+
+    /** Answers the command lines that fully match. The function gets the node and the line. */
+    final void on(String pattern, BiFunction<String, String, CommandResult> answer) {
+        shells.when(pattern).by((target, command) -> answer.apply(target.node(), command.line()));
+    }
+
+    /** Adds an application that runs on this node. The inventory controls it with "NAME status", "stop" and "start". */
+    final void application(String application, String home) {
+        running.add(application);
+        on(application + " status", (node, line) -> exits(node.equals(home) && runs(application) ? 0 : 3, ""));
+        on(application + " stop", (node, line) -> {
+            if (has(node, Fault.APPLICATION_DOES_NOT_STOP)) {
+                return exits(1, "timed out");
+            }
+            running.remove(application);
+            return changed("halt", application);
+        });
+        on(application + " start", (node, line) -> {
+            running.add(application);
+            return changed("start", application);
+        });
+    }
+
+    final boolean runs(String workload) {
+        return running.contains(workload);
+    }
+
+    /** Completes what a fault has held up. Called after each change from outside. */
+    void catchUp() {}
+
+    void booted(String node) {}
+
+    final boolean has(String node, Fault fault) {
+        return faults.contains(List.of(node, fault));
+    }
+
+    final boolean anyHas(Fault fault) {
+        return nodes.stream().anyMatch(node -> has(node, fault));
+    }
+
+    final boolean isUp(String node) {
+        return !off.contains(node) && !halfDown.contains(node);
+    }
+
+    final Instant timeOn(String node) {
+        return clock.instant().plusSeconds(has(node, Fault.CLOCK_SKEW) ? 300 : 0);
+    }
+
+    final Exited changed(String verb, String object) {
+        changes.add(verb + " " + object);
+        return prints("");
+    }
+
+    static String machineId(String node) {
+        return uuid(node).replace("-", "");
+    }
+
+    static Exited prints(String... lines) {
+        String text = String.join("\n", lines);
+        return new Exited(0, Output.of(text.isEmpty() ? "" : text + "\n"), Output.EMPTY);
+    }
+
+    static Exited prints(Framed sections) {
+        return new Exited(0, Output.of(sections.text()), Output.EMPTY);
+    }
+
+    static Exited exits(int code, String error) {
+        return new Exited(code, Output.EMPTY, Output.of(error));
+    }
+
+    // The wire
+
+    @Override
+    public synchronized CommandResult run(Target target, Command command) {
+        String node = target.node();
+        if (!target.cluster().equals(name) || !nodes.contains(node)) {
+            return NotStarted.noSuchNode(target);
+        }
+        if (command.kind() == Command.Kind.POWER) {
+            return bmc(node, command.line());
+        }
+        if (!answers(node)) {
+            return silence(node);
+        }
+        if (lostCommands.containsKey(node) && command.line().contains(lostCommands.get(node))) {
+            return lostConnection();
+        }
+        return shells.run(target, command);
+    }
+
+    @Override
+    public void forget(Target target, String id) {
+        shells.forget(target, id);
+    }
+
+    @Override
+    public synchronized CommandResult stop(Target target, String idPrefix) {
+        if (!target.cluster().equals(name) || !nodes.contains(target.node())) {
+            return NotStarted.noSuchNode(target);
+        }
+        return answers(target.node()) ? shells.stop(target, idPrefix) : silence(target.node());
+    }
+
+    private boolean answers(String node) {
+        return isUp(node) && !has(node, Fault.UNREACHABLE);
+    }
+
+    private NotStarted silence(String node) {
+        return isUp(node)
+                ? new NotStarted(Reason.UNREACHABLE, "no route to host")
+                : new NotStarted(Reason.REFUSED, "connection refused");
+    }
+
+    private static ConnectionLost lostConnection() {
+        return new ConnectionLost("the connection was reset", Output.EMPTY, Output.EMPTY);
+    }
+
+    private CommandResult bmc(String node, String request) {
+        if (has(node, Fault.BMC_DEAD)) {
+            return new NotStarted(Reason.UNREACHABLE, "the BMC does not answer");
+        }
+        return switch (request) {
+            case "power state" -> prints(off.contains(node) ? "off" : "on");
+            case "power uuid" -> prints(uuid(node));
+            case "power on" -> powerOn(node);
+            default -> throw new AssertionError("no story expects '%s' for %s".formatted(request, node));
+        };
+    }
+
+    private Exited powerOn(String node) {
+        changed("power-on", node);
+        boot(node);
+        return prints("accepted");
+    }
+
+    private void boot(String node) {
+        if (off.remove(node)) {
+            boots.merge(node, 1, Integer::sum);
+            booted(node);
+        }
+    }
+
+    private Exited shutDown(String node) {
+        if (has(node, Fault.HANGS_IN_SHUTDOWN)) {
+            halfDown.add(node);
+        } else if (!has(node, Fault.IGNORES_SHUTDOWN)) {
+            cutPower(node);
+        }
+        return changed("shutdown", node);
+    }
+
+    private Framed identity(String node) {
+        return new Framed()
+                .part("name", node)
+                .part("id", machineId(node))
+                .part("os-id", machineId(node))
+                .part("boot", bootId(node))
+                .part("clock", Long.toString(timeOn(node).getEpochSecond()));
+    }
+
+    private String bootId(String node) {
+        return uuid(node + boots.getOrDefault(node, 0));
+    }
+
+    private static String uuid(String seed) {
+        return UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private String known(String node) {
+        if (!nodes.contains(node)) {
+            throw new IllegalArgumentException("%s has no node %s, only %s".formatted(name, node, nodes));
+        }
+        return node;
+    }
+}

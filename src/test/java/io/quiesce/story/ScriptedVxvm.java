@@ -1,0 +1,289 @@
+package io.quiesce.story;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.vxvm.probes.Framed;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * CVM without a cluster monitor on vb-1, the master, and vb-2. Both have datadg/datavol mounted at /data. The application
+ * batch runs on vb-2 and has datadg/journal open.
+ */
+final class ScriptedVxvm extends ScriptedCluster {
+
+    private static final String CLEAN_LEAVE = "user initiated stop";
+    private static final String NO_VCS = "timeout: failed to run command 'hastatus': No such file or directory";
+
+    private final Set<String> members = new HashSet<>(nodes());
+    private final Set<String> leaving = new HashSet<>();
+    private final Set<String> mounted = new HashSet<>(nodes());
+    private final Map<String, String> reasons = new HashMap<>();
+    private String master = "vb-1";
+    private String primary = "vb-1";
+    private int reconfigurations;
+
+    ScriptedVxvm(Clock clock) {
+        super("vx", clock, "vb-1", "vb-2");
+        application("batch", "vb-2");
+        on(".*ask summary .*", (node, line) -> prints(new Framed().part("summary", 127, NO_VCS)));
+        on(".*ask nodestate .*", (node, line) -> prints(new Framed().part("nodestate", nodeState(node))));
+        on(
+                ".*ask recovery .*",
+                (node, line) -> prints(diskGroups(new Framed(), node).part("recovery", recoveredBlocks())));
+        on(".*ask nidmap .*", (node, line) -> prints(member(node)));
+        on(".*ask exports .*", (node, line) -> prints(openVolumes(node)));
+        on("cat /proc/mounts", (node, line) -> prints(mountTable(node)));
+        on(".*\numount /data", (node, line) -> unmount(node));
+        on(".*\nmount -t vxfs .* /data", (node, line) -> {
+            mounted.add(node);
+            return changed("mount", node);
+        });
+        on(".*\nfsclustadm -v setprimary /data", (node, line) -> {
+            primary = node;
+            return changed("primary", node);
+        });
+        on(".*\nvxclustadm setmaster .*", (node, line) -> {
+            master = line.substring(line.lastIndexOf(' ') + 1);
+            return changed("master", master);
+        });
+        on(".*\nvxclustadm stopnode", (node, line) -> leave(node));
+        on(".*\nvxclustadm .* startnode", (node, line) -> join(node));
+    }
+
+    synchronized boolean isMember(String node) {
+        return members.contains(node);
+    }
+
+    synchronized void makeMasterByHand(String node) {
+        master = node;
+    }
+
+    synchronized void joinByHand(String node) {
+        members.add(node);
+        reasons.remove(node);
+        reconfigurations++;
+    }
+
+    /** Takes the node out with its mount, and without its application. */
+    synchronized void leaveByHand(String node) {
+        takeOut(node, CLEAN_LEAVE);
+    }
+
+    // Changes
+
+    @Override
+    void catchUp() {
+        for (String node : List.copyOf(members)) {
+            if (!isUp(node)) {
+                takeOut(node, "");
+            } else if (leaving.contains(node) && !isAnyVolumeOpen(node) && !anyHas(Fault.OTHER_RECONFIGURATION)) {
+                takeOut(node, CLEAN_LEAVE);
+            }
+        }
+    }
+
+    private void takeOut(String node, String reason) {
+        List.of(members, leaving, mounted).forEach(set -> set.remove(node));
+        reasons.put(node, reason);
+        reconfigurations++;
+        members.forEach(survivor -> {
+            master = survivor;
+            primary = survivor;
+        });
+    }
+
+    private CommandResult unmount(String node) {
+        if (has(node, Fault.MOUNT_HELD)) {
+            return exits(32, "umount: /data: target is busy.");
+        }
+        mounted.remove(node);
+        return changed("unmount", node);
+    }
+
+    private CommandResult leave(String node) {
+        if (has(node, Fault.REFUSES_TO_LEAVE) && isAnyVolumeOpen(node)) {
+            return exits(1, "VxVM vxclustadm ERROR V-5-1-9010 Node leave failed: shared volumes are open");
+        }
+        leaving.add(node);
+        catchUp();
+        return changed("leave", node);
+    }
+
+    private CommandResult join(String node) {
+        changed("join", node);
+        if (has(node, Fault.JOIN_TOO_EARLY) || has(node, Fault.JOIN_REFUSED)) {
+            reasons.put(node, has(node, Fault.JOIN_REFUSED) ? "protocol version out of range" : "recovery in progress");
+            return exits(1, "VxVM vxclustadm ERROR V-5-1-9013 Node join failed: " + reasons.get(node));
+        }
+        joinByHand(node);
+        return prints("");
+    }
+
+    // Membership
+
+    private Framed member(String node) {
+        Framed sections = new Framed()
+                .part("hostname", node)
+                .part("nodestate", nodeState(node))
+                .part("nidmap", idMap(node))
+                .part("mode", mode(node))
+                .part("protocol", "Cluster running at protocol 110")
+                .part("tasks", "TASKID  PTID TYPE/STATE    PCT   PROGRESS")
+                .part("ports", ports(node))
+                .part("fencing", 1, "VXFEN vxfenadm ERROR V-11-2-1115 Local node is not a member of cluster!")
+                .part("serviceguard", 127, "")
+                .part("summary", 127, NO_VCS);
+        return needsRecovery() && isMember(node)
+                ? volumes(sections, node).part("recovery", recoveredBlocks())
+                : volumes(sections, node);
+    }
+
+    private String nodeState(String node) {
+        String reason = has(node, Fault.STALE_REASON) ? CLEAN_LEAVE : reasons.getOrDefault(node, "");
+        String reasonLine = reason.isEmpty() ? "" : "reason: " + reason + "\n";
+        if (!isMember(node)) {
+            return "state: out of cluster\n" + reasonLine;
+        }
+        int mask = seenBy(node).stream().mapToInt(member -> 1 << id(member)).sum();
+        int joiners = anyHas(Fault.OTHER_RECONFIGURATION) || anyHas(Fault.LATE_RECONFIGURATION) ? 4 : 0;
+        return "state: cluster member\n" + reasonLine
+                + "nodeId=%d\nmasterId=%d\nneighborId=%d\nmembers=0x%x\njoiners=0x%x\nleavers=0x0\nreconfig_seqnum=0x%x\nvxfen=off"
+                        .formatted(id(node), id(master), id(master), mask, joiners, reconfigurations);
+    }
+
+    private String idMap(String node) {
+        if (!isMember(node)) {
+            return "Out of cluster: No mapping information available";
+        }
+        StringBuilder map = new StringBuilder("Name    CVM Nid    CM Nid     State\n");
+        for (String other : nodes()) {
+            String joined = other.equals(master) ? "Joined: Master" : "Joined: Slave";
+            String state = seenBy(node).contains(other) ? joined : "Out of Cluster";
+            map.append("%s    %d    %d    %s\n".formatted(other, id(other), id(other), state));
+        }
+        return map.toString();
+    }
+
+    private String mode(String node) {
+        return isMember(node)
+                ? "mode: enabled: cluster active - %s\nmaster: %s"
+                        .formatted(node.equals(master) ? "MASTER" : "SLAVE", master)
+                : "mode: enabled: cluster inactive";
+    }
+
+    private String ports(String node) {
+        String ids = nodes().stream()
+                .map(other -> seenBy(node).contains(other) ? Integer.toString(id(other)) : " ")
+                .collect(Collectors.joining());
+        String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
+        return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership 01\n"
+                + (isMember(node) ? ofCvm : "");
+    }
+
+    private List<String> seenBy(String node) {
+        return nodes().stream()
+                .filter(other -> isMember(other) || has(node, Fault.COUNTS_LEAVER))
+                .toList();
+    }
+
+    private int id(String node) {
+        return nodes().indexOf(node);
+    }
+
+    // Volumes
+
+    private Framed openVolumes(String node) {
+        Framed sections = new Framed()
+                .part("nodestate", nodeState(node))
+                .part("mode", mode(node))
+                .part("exports", "")
+                .part("swaps", "Filename Type Size Used Priority")
+                .part("loops", "")
+                .part("mounts", mountTable(node));
+        volumes(sections, node);
+        if (mounted.contains(node)) {
+            sections.part("point", "/data").part("primary", primary);
+        }
+        return isAnyVolumeOpen(node) ? sections.part("odm", "ctl").part("files", 1, openFiles(node)) : sections;
+    }
+
+    private Framed diskGroups(Framed sections, String node) {
+        String header = "NAME         STATE           ID\n";
+        return isMember(node)
+                ? sections.part("dgs", header + "datadg enabled,shared,cds 1231954112.163.vb-1")
+                        .part("group", "datadg")
+                : sections.part("dgs", header);
+    }
+
+    private Framed volumes(Framed sections, String node) {
+        diskGroups(sections, node);
+        if (!isMember(node)) {
+            return sections;
+        }
+        String journalState = needsRecovery() ? "SYNC" : "ACTIVE";
+        String records =
+                """
+                dg datadg default default 33000 1231954112.163.vb-1
+                v  datavol - ENABLED ACTIVE 62914560 SELECT - fsgen
+                v  journal - ENABLED %s 16777216 SELECT - fsgen
+                """
+                        .formatted(journalState);
+        return sections.part("records", records)
+                .part(
+                        "volumes",
+                        volume("datavol", "ACTIVE", mounted.contains(node))
+                                + volume("journal", journalState, isJournalOpen(node)));
+    }
+
+    private static String volume(String name, String state, boolean open) {
+        return "Volume: %s\nstate: state=%s kernel=ENABLED\nflags: %s writeback\n"
+                .formatted(name, state, open ? "open" : "closed");
+    }
+
+    private String recoveredBlocks() {
+        boolean recovered = members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.BRIEF_RESYNC));
+        return "READ-WRITEBACK\nTYP NAME OPERATIONS BLOCKS\nvol datavol 0 0\nvol journal "
+                + (recovered ? "8 4096" : "0 0");
+    }
+
+    private boolean needsRecovery() {
+        return members.size() == 1 && anyHas(Fault.RESYNC);
+    }
+
+    private String mountTable(String node) {
+        String root = "/dev/sda1 / ext4 rw,relatime 0 0";
+        return mounted.contains(node) ? root + "\n/dev/vx/dsk/datadg/datavol /data vxfs rw,cluster 0 0" : root;
+    }
+
+    private String openFiles(String node) {
+        String journal = "/dev/vx/rdsk/datadg/journal";
+        return (runsBatch(node) ? openFile(4200, "batchd", journal) : "")
+                + (runsDd(node) ? openFile(4201, "dd", journal) : "")
+                + (has(node, Fault.MOUNT_HELD) ? openFile(4202, "rman", "/data/backup") : "");
+    }
+
+    private static String openFile(int pid, String program, String path) {
+        return "p%d\nc%s\nLroot\nf3u\nn%s\n".formatted(pid, program, path);
+    }
+
+    private boolean isAnyVolumeOpen(String node) {
+        return mounted.contains(node) || isJournalOpen(node);
+    }
+
+    private boolean isJournalOpen(String node) {
+        return isMember(node) && (runsBatch(node) || runsDd(node) || has(node, Fault.KERNEL_OPENER));
+    }
+
+    private boolean runsBatch(String node) {
+        return node.equals("vb-2") && runs("batch");
+    }
+
+    private boolean runsDd(String node) {
+        return has(node, Fault.JOURNAL_HELD) || (has(node, Fault.REOPENED_AT_LEAVE) && leaving.contains(node));
+    }
+}

@@ -1,0 +1,121 @@
+package io.quiesce.story;
+
+import io.quiesce.Quiesce;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.DiagramCoverage;
+import io.quiesce.scenario.MovableClock;
+import io.quiesce.scenario.Run;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.impl.util.ClockUtil;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInfo;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * The base of all stories: shipped runbooks with their real steps, on scripted hosts and in skipped time. All stories
+ * share one engine, with the product's default timeouts. Each test gets new hosts and no record of an earlier run.
+ *
+ * @param <C> the hosts that the stories of a class are about
+ */
+@SpringBootTest(
+        classes = Quiesce.class,
+        webEnvironment = WebEnvironment.RANDOM_PORT,
+        properties = {
+            "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1",
+            "server.address=127.0.0.1",
+            "quiesce.inventory=src/test/resources/story/inventory.yml",
+            // for the lab's logins
+            "quiesce.lab=true",
+            "quiesce.reconcile-every=PT0.5S",
+            // the heartbeat stops with the other timers, see Timeline
+            "quiesce.work.take-over=1d"
+        })
+@Import({StoryWire.class, MovableClock.AsPrimaryBean.class})
+abstract class Story<C extends ScriptedCluster> {
+
+    /** Longer than a plan stays fresh. */
+    static final Duration PLAN_AGES = Duration.ofMinutes(16);
+
+    /** The tables in which a run leaves something for later runs. */
+    private static final List<String> RECORDS =
+            List.of("lease", "machine_lock", "drawn_record", "shutdown_record", "leave_record", "seen_node");
+
+    private final Function<Clock, C> newHosts;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    C hosts;
+    Timeline time;
+
+    @LocalServerPort
+    private int port;
+
+    @Autowired
+    private MovableClock clock;
+
+    @Autowired
+    private RuntimeService runtime;
+
+    private Instant begun;
+
+    Story(Function<Clock, C> newHosts) {
+        this.newHosts = newHosts;
+    }
+
+    @BeforeEach
+    void begin(ApplicationContext beans) {
+        // the clock never goes back, or the rows of earlier stories would date from the future
+        clock.putForward(Duration.ofSeconds(1));
+        begun = clock.instant();
+        time = new Timeline(beans);
+        hosts = newHosts.apply(clock);
+        beans.getBean(StoryWire.class).connect(hosts);
+    }
+
+    @AfterEach
+    void end(TestInfo test) throws IOException {
+        try {
+            DiagramCoverage.record(test, jdbc, port, begun);
+        } finally {
+            runtime.createProcessInstanceQuery()
+                    .rootProcessInstances()
+                    .list()
+                    .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
+            time.runUntil(() -> false);
+            RECORDS.forEach(table -> jdbc.sql("delete from " + table).update());
+            // all engines of the JVM share Camunda's clock
+            ClockUtil.reset();
+        }
+    }
+
+    StoryRun start(String runbook) {
+        return start(runbook, Map.of());
+    }
+
+    StoryRun start(String runbook, Map<String, Object> values) {
+        return new StoryRun(Run.start(port, runbook, startValues(values)), port, time, jdbc);
+    }
+
+    Desk.Answer tryToStart(String runbook, Map<String, Object> values) {
+        return new Desk(port, "operator").start(runbook, startValues(values));
+    }
+
+    private Map<String, Object> startValues(Map<String, Object> values) {
+        return Run.with(Run.with(values, "cluster", hosts.name()), "reason", "power work");
+    }
+}

@@ -1,0 +1,216 @@
+package io.quiesce.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Json;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.Run;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** A run in a story. A method that expects something of the run lets time pass until it happens, or fails the test. */
+final class StoryRun {
+
+    private static final String INSTANCES = "select id_ as id from act_ru_execution where root_proc_inst_id_ = ?";
+
+    private final Run run;
+    private final int port;
+    private final Timeline time;
+    private final JdbcClient jdbc;
+
+    StoryRun(Run run, int port, Timeline time, JdbcClient jdbc) {
+        this.run = run;
+        this.port = port;
+        this.time = time;
+        this.jdbc = jdbc;
+    }
+
+    /** An open user task. Answers go through the engine's REST API, with the lab's logins. */
+    final class Question {
+        private final String path;
+
+        private Question(String taskId) {
+            this.path = "/engine-rest/task/" + taskId;
+        }
+
+        void answer(String choice) {
+            answerAs("operator", choice);
+        }
+
+        void answerAs(String person, String choice) {
+            Desk.Answer answer = send(person, choice);
+            assertThat(answer.status()).as(answer.message()).isEqualTo(204);
+        }
+
+        /** Asserts that the answer is refused, and that the question stays open. */
+        Question refuses(String person, String choice) {
+            Desk.Answer answer = send(person, choice);
+            assertThat(answer.status()).as(answer.message()).isBetween(400, 499);
+            assertThat(new Desk(port, "admin").get(path).ok()).as("still open").isTrue();
+            return this;
+        }
+
+        /** Asserts that an answer is refused if it also sets this variable. */
+        void refusesWith(String choice, String variable) {
+            assertThat(send("operator", Map.of("decision", choice, variable, "made-up"))
+                            .status())
+                    .isBetween(400, 499);
+        }
+
+        private Desk.Answer send(String person, String choice) {
+            return send(person, Map.of("decision", choice, "comment", "as the story goes"));
+        }
+
+        private Desk.Answer send(String person, Map<String, Object> values) {
+            return new Desk(port, person).post(path + "/complete", Desk.variables(values));
+        }
+
+        /** The current value of a JSON variable that the form shows. */
+        JsonNode shows(String variable) {
+            Desk.Answer answer =
+                    new Desk(port, "admin").get(path + "/variables/" + variable + "?deserializeValue=false");
+            return Json.readTree(variable, answer.body().path("value").asText());
+        }
+    }
+
+    String id() {
+        return run.id();
+    }
+
+    Question asks(String task) {
+        until("the question " + task, () -> questions().contains(task));
+        return new Question(
+                column("select id_ from act_ru_task t, (%s) i where t.proc_inst_id_ = i.id and task_def_key_ = '%s'"
+                                .formatted(INSTANCES, task))
+                        .get(0));
+    }
+
+    /** The ids of the open user tasks. */
+    List<String> questions() {
+        return column(
+                "select task_def_key_ from act_ru_task t, (%s) i where t.proc_inst_id_ = i.id".formatted(INSTANCES));
+    }
+
+    StoryRun approve() {
+        asks("Task_ApprovePlan").answer("approve");
+        return this;
+    }
+
+    /** The operator chooses a forceful way at this task, and the approver confirms it. */
+    void force(String task, String choice) {
+        asks(task).answer(choice);
+        asks("Task_ConfirmForce").answerAs("approver", "confirm");
+    }
+
+    /** Expects the step of this id in the diagram to fail; if objects are given, for exactly these. */
+    Question failsAt(String step, String... objects) {
+        Question question = asks("Task_ResolveFailure");
+        JsonNode failure = question.shows("failure");
+        List<String> failedSteps =
+                column("select step from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at");
+        assertThat(failedSteps).as(failure.toString()).endsWith(step);
+        if (objects.length > 0) {
+            assertThat(failure.path("objects"))
+                    .as(failure.toString())
+                    .map(JsonNode::asText)
+                    .containsExactlyInAnyOrder(objects);
+        }
+        return question;
+    }
+
+    /** Expects the run to reach this end event and to release its cluster lock. */
+    void endsAt(String end) {
+        reaches(end);
+        assertThat(isLocked()).as("cluster lock held").isFalse();
+    }
+
+    /** Expects the run to reach this end event, and to keep the cluster locked because an effect is unknown. */
+    void endsLockedAt(String end) {
+        reaches(end);
+        assertThat(column("select state from lease where root_id = ?")).containsExactly("unknown");
+    }
+
+    private void reaches(String end) {
+        until(end, () -> column(INSTANCES).isEmpty());
+        assertThat(run.outcome()).as(this::state).isEqualTo(end);
+    }
+
+    boolean isLocked() {
+        return !column("select cluster from lease where root_id = ?").isEmpty();
+    }
+
+    /** Lets time pass until the last sample of the named drain lists this object. */
+    void waitsFor(String drain, String object) {
+        until("a wait for " + object, () -> lastSample(drain).contains(object));
+    }
+
+    String lastSample(String drain) {
+        List<String> samples =
+                column("select rest from sample where root_id = ? and drain = '%s' order by no".formatted(drain));
+        return samples.isEmpty() ? "" : samples.get(samples.size() - 1);
+    }
+
+    void until(String expected, BooleanSupplier condition) {
+        assertThat(time.runUntil(condition))
+                .withFailMessage(() -> "expected %s, but %s".formatted(expected, state()))
+                .isTrue();
+    }
+
+    void abort() {
+        assertThat(run.abort("operator", "the work was called off").status()).isEqualTo(202);
+    }
+
+    /** Deletes the run as Cockpit does, and expects the clean-up to release the cluster lock. */
+    void delete() {
+        new Desk(port, "admin").delete("/engine-rest/process-instance/" + id() + "?skipCustomListeners=true");
+        // a real timer notices the deletion
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> time.runUntil(() -> !isLocked()));
+    }
+
+    /** Starts the runbook that this run's page offers next. */
+    StoryRun next(String runbook) {
+        return new StoryRun(run.next(runbook), port, time, jdbc);
+    }
+
+    void write(Map<String, ?> variables) {
+        run.write(variables);
+    }
+
+    String variable(String name) {
+        return run.variable(name);
+    }
+
+    /** The summary on the run's page. */
+    String ending() {
+        return run.ending();
+    }
+
+    List<String> notes() {
+        return column("select text from note where root_id = ? order by no");
+    }
+
+    /** Each entry reads like "operator approve". */
+    List<String> decisions() {
+        return column("select person || ' ' || choice from decision where root_id = ? order by no");
+    }
+
+    /** The first column of a query whose only parameter is the run's id. */
+    List<String> column(String sql) {
+        return jdbc.sql(sql).param(id()).query(String.class).list();
+    }
+
+    private String state() {
+        return "the run has the outcome '%s' and asks %s%nproblems: %s%nfailures: %s%nnotes: %s"
+                .formatted(
+                        run.outcome(),
+                        questions(),
+                        column("select problem from work where root_id = ? and problem is not null"),
+                        column("select step || outcome from work where root_id = ? and outcome like '%\"failure\":{%'"),
+                        notes());
+    }
+}

@@ -1,0 +1,40 @@
+package io.quiesce.story;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.command.Target;
+import io.quiesce.transcript.SeenNodes;
+import org.springframework.context.annotation.Primary;
+
+/** Replaces SSH and the BMCs of the shared engine with the hosts of the current story. */
+@Primary
+final class StoryWire implements CommandRunner {
+
+    private final SeenNodes seen;
+    private volatile CommandRunner hosts = new ScriptedCommandRunner();
+
+    StoryWire(SeenNodes seen) {
+        this.seen = seen;
+    }
+
+    void connect(CommandRunner cluster) {
+        hosts = cluster;
+    }
+
+    @Override
+    public CommandResult run(Target target, Command command) {
+        return (command.kind() == Command.Kind.POWER ? hosts : seen.watching(hosts)).run(target, command);
+    }
+
+    @Override
+    public void forget(Target target, String id) {
+        hosts.forget(target, id);
+    }
+
+    @Override
+    public CommandResult stop(Target target, String idPrefix) {
+        return hosts.stop(target, idPrefix);
+    }
+}

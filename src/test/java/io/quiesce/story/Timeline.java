@@ -1,0 +1,137 @@
+package io.quiesce.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.execution.ManualWork;
+import io.quiesce.scenario.MovableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
+import org.camunda.bpm.engine.runtime.Job;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Drives the engine from the test's thread, and skips the time in which it would only wait.
+ *
+ * <p>The job executor and the timers of the steps are off. A run therefore stands still between two calls, and a test
+ * can change its hosts without a race.
+ */
+final class Timeline {
+
+    /** A run that has not reached the awaited state after this much simulated time never will. */
+    private static final Duration HORIZON = Duration.ofHours(2);
+
+    private static final Duration MAX_STRIDE = Duration.ofMinutes(4);
+
+    /** The real time after which a step counts as hung. It allows for a busy machine. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Duration POLL = Duration.ofMillis(5);
+
+    private final ManagementService jobs;
+    private final ManualWork steps;
+    private final JdbcClient jdbc;
+    private final MovableClock clock;
+
+    /** A timer or a postponed step. Each round of a loop has the same name. */
+    private record Wait(String name, Instant until) {}
+
+    Timeline(ApplicationContext beans) {
+        beans.getBean(JobExecutor.class).shutdown();
+        this.steps = new ManualWork(beans);
+        this.jobs = beans.getBean(ManagementService.class);
+        this.jdbc = beans.getBean(JdbcClient.class);
+        this.clock = beans.getBean(MovableClock.class);
+    }
+
+    /**
+     * Lets time pass until the condition holds, and returns whether it does. Each round of a polling loop skips at least
+     * twice as much as the one before, so a timeout of ten minutes costs ten probes.
+     */
+    boolean runUntil(BooleanSupplier condition) {
+        Instant horizon = clock.instant().plus(HORIZON);
+        Map<String, Duration> strides = new HashMap<>();
+        for (runWhatIsDue(); !condition.getAsBoolean(); runWhatIsDue()) {
+            Optional<Wait> next = waits().stream().min(Comparator.comparing(Wait::until));
+            if (next.isEmpty() || clock.instant().isAfter(horizon)) {
+                return false;
+            }
+            Duration twice =
+                    strides.getOrDefault(next.get().name(), Duration.ZERO).multipliedBy(2);
+            Duration left =
+                    Duration.between(clock.instant(), next.get().until()).plusMillis(1);
+            Duration stride = Collections.max(List.of(left, Collections.min(List.of(twice, MAX_STRIDE))));
+            strides.put(next.get().name(), stride);
+            clock.putForward(stride);
+        }
+        return true;
+    }
+
+    /** Moves the clock in one jump, and runs what has become due. */
+    void pass(Duration time) {
+        runWhatIsDue();
+        clock.putForward(time);
+        runWhatIsDue();
+    }
+
+    /** Runs jobs and steps until all that remain wait for a time or a person. */
+    void runWhatIsDue() {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        do {
+            while (stepsAreBusy()) {
+                assertThat(deadline - System.nanoTime())
+                        .as("nanoseconds left for the steps")
+                        .isPositive();
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        } while (runNextJob());
+    }
+
+    private boolean stepsAreBusy() {
+        List<String> states = jdbc.sql(
+                        "select state from work where state in ('RUNNING', 'ENDED') or (state = 'QUEUED' and due_at <= ?)")
+                .param(OffsetDateTime.now(clock))
+                .query(String.class)
+                .list();
+        if (!states.isEmpty() && states.stream().allMatch("QUEUED"::equals)) {
+            steps.startWhatIsDue();
+        }
+        return !states.isEmpty();
+    }
+
+    private boolean runNextJob() {
+        Optional<Job> next =
+                jobs.createJobQuery().executable().list().stream().min(Comparator.comparing(Timeline::due));
+        next.ifPresent(job -> jobs.executeJob(job.getId()));
+        return next.isPresent();
+    }
+
+    /** A job without a due date continues a token, which comes before any timer. */
+    private static Instant due(Job job) {
+        return job.getDuedate() == null ? Instant.EPOCH : job.getDuedate().toInstant();
+    }
+
+    private List<Wait> waits() {
+        List<Wait> waits = new ArrayList<>(jdbc.sql("select id, due_at from work where state = 'QUEUED'")
+                .query((row, index) -> new Wait(
+                        row.getString(1), row.getObject(2, OffsetDateTime.class).toInstant()))
+                .list());
+        jobs.createJobQuery().timers().list().stream()
+                .filter(timer -> timer.getProcessInstanceId() != null)
+                .forEach(timer ->
+                        waits.add(new Wait(timer.getProcessInstanceId() + timer.getJobDefinitionId(), due(timer))));
+        return waits;
+    }
+}
