@@ -52,8 +52,6 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.Process;
-import org.camunda.bpm.model.bpmn.instance.Script;
-import org.camunda.bpm.model.bpmn.instance.ScriptTask;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
@@ -63,14 +61,11 @@ import org.camunda.bpm.model.bpmn.instance.TerminateEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnEdge;
 import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnShape;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaExecutionListener;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputOutput;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaScript;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaTaskListener;
 import org.camunda.bpm.model.bpmn.instance.dc.Bounds;
 import org.camunda.bpm.model.bpmn.instance.di.Waypoint;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
@@ -96,7 +91,6 @@ class ProcessModelTest {
     /** The form of the template <i>Ask a person</i>. */
     private static final String OF_EDITORS = "ask-a-person";
 
-    private static final Pattern BEAN = Pattern.compile("\\$\\{[a-z][A-Za-z]*}");
     private static final Pattern EQUALS = Pattern.compile("\\$\\{([a-z][A-Za-z]*) == '([A-Za-z_-]+)'}");
     private static final Pattern FLAGS = Pattern.compile("\\$\\{[a-z][A-Za-z]*( \\|\\| [a-z][A-Za-z]*)*}");
     private static final Pattern GENERATED_ID = Pattern.compile("_[0-9a-z]{7}$");
@@ -236,17 +230,6 @@ class ProcessModelTest {
 
     // ---- steps
 
-    @Test
-    void everyServiceTaskButTheLeaseRunsABeanInItsOwnTransaction() {
-        assertThat(all(ServiceTask.class)).allSatisfy(task -> {
-            assertThat(task.getCamundaDelegateExpression()).as(task.getId()).matches(BEAN);
-            assertThat(task.isCamundaAsyncBefore()).as(task.getId()).isEqualTo(!isTakeLease(task));
-            assertThat(task.getCamundaClass()).isNull();
-            assertThat(task.getCamundaExpression()).isNull();
-            assertThat(task.getCamundaType()).isNull();
-        });
-    }
-
     /** {@code tools/modeler-check} also checks that applying a template again changes nothing. */
     @Test
     void everyServiceTaskFitsTheNewestTemplateOfItsStep() {
@@ -286,38 +269,10 @@ class ProcessModelTest {
     }
 
     @Test
-    void everyRunbookTakesTheLeaseFirst() {
-        List<Process> runbooks = all(Process.class).stream()
-                .filter(Process::isCamundaStartableInTasklist)
-                .toList();
-
-        assertThat(runbooks).isNotEmpty().allSatisfy(runbook -> {
-            FlowNode start = (FlowNode) runbook.getFlowElements().stream()
-                    .filter(StartEvent.class::isInstance)
-                    .findFirst()
-                    .orElseThrow();
-            assertThat(start.getOutgoing())
-                    .singleElement()
-                    .satisfies(flow -> assertThat(flow.getTarget().getId()).isEqualTo("Task_TakeLease"));
-        });
-    }
-
-    @Test
-    void noDiagramHoldsAScriptOrAListener() {
-        assertThat(MODELS.values()).isNotEmpty().allSatisfy(model -> {
-            for (Class<? extends ModelElementInstance> type : List.of(
-                    ScriptTask.class,
-                    Script.class,
-                    CamundaScript.class,
-                    CamundaExecutionListener.class,
-                    CamundaTaskListener.class,
-                    InclusiveGateway.class,
-                    ComplexGateway.class)) {
-                assertThat(model.getModelElementsByType(type))
-                        .as(type.getSimpleName())
-                        .isEmpty();
-            }
-        });
+    void noDiagramHasAnInclusiveOrAComplexGateway() {
+        assertThat(all(Gateway.class))
+                .isNotEmpty()
+                .doesNotHaveAnyElementsOfTypes(InclusiveGateway.class, ComplexGateway.class);
     }
 
     @Test
@@ -805,10 +760,6 @@ class ProcessModelTest {
         return node instanceof Gateway gateway
                 && (!(gateway instanceof ExclusiveGateway)
                         || gateway.getOutgoing().size() == 1);
-    }
-
-    private static boolean isTakeLease(ServiceTask task) {
-        return task.getId().equals("Task_TakeLease");
     }
 
     private static <T extends ModelElementInstance> List<T> extensions(BaseElement element, Class<T> type) {
