@@ -8,8 +8,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -28,9 +26,6 @@ public abstract class ScenarioIT {
 
     public static final Map<String, Object> SHUTDOWN =
             Map.of("cluster", LabHosts.CLUSTER, "reason", "power work in the server room");
-
-    /** Whether the tests that evaluate all scenarios afterwards run too. */
-    private static final boolean ALL_TESTS = Boolean.getBoolean("allTests");
 
     @LocalServerPort
     public int port;
@@ -71,74 +66,13 @@ public abstract class ScenarioIT {
         begun = Instant.now();
     }
 
-    /** For {@link ReachedFlowNodesIT}. Each test has its own file, so that running one again keeps what others reached. */
     @AfterEach
-    void writeDownWhichFlowNodesWereReached(TestInfo test) throws IOException {
-        if (!ALL_TESTS) {
-            return;
-        }
-        Files.createDirectories(ReachedFlowNodesIT.REACHED);
-        List<String> reached = jdbc.sql("select distinct proc_def_key_ || ' ' || act_id_ from act_hi_actinst")
-                .query(String.class)
-                .list();
-        String name = test.getTestClass().orElseThrow().getSimpleName() + "-"
-                + test.getTestMethod().orElseThrow().getName();
-        Files.write(ReachedFlowNodesIT.REACHED.resolve(name + ".txt"), reached);
-    }
-
-    /** Saves records for {@link DrawnPathsIT}. Runs that are still active when their test ends are left out. */
-    @AfterEach
-    void fileTheRecordsOfRunsThatAreOver(TestInfo test) throws IOException {
-        if (!ALL_TESTS) {
-            return;
-        }
-        Files.createDirectories(DrawnPathsIT.RECORDS);
-        List<String> runs = jdbc.sql(
-                        "select proc_inst_id_ from act_hi_procinst where super_process_instance_id_ is null"
-                                + " and end_time_ is not null and start_time_ >= ?")
-                .param(Timestamp.from(begun))
-                .query(String.class)
-                .list();
-        for (String run : runs) {
-            Files.write(
-                    DrawnPathsIT.RECORDS.resolve(
-                            test.getTestClass().orElseThrow().getSimpleName() + "-" + run + ".html"),
-                    new Desk(port, "auditor").file("/runs/" + run + "/record.html"));
-        }
+    void recordCoverage(TestInfo test) throws IOException {
+        DiagramCoverage.record(test, jdbc, port, begun);
     }
 
     public long leases() {
         return jdbc.sql("select count(*) from lease").query(Long.class).single();
-    }
-
-    /** Makes Quiesce probe the nodes of an open failure at once, instead of after a minute. */
-    public void lookNow(Run run) {
-        int before = looks(run);
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
-            jdbc.sql(
-                            "update work set due_at = created_at where root_id = ? and bean = 'retryOnceMended' and state = 'QUEUED'")
-                    .param(run.id())
-                    .update();
-            return looks(run) > before;
-        });
-    }
-
-    private int looks(Run run) {
-        return jdbc.sql(
-                        "select count(*) from command where root_id = ? and step = 'Task_ResolveFailure' and line = 'true'"
-                                + " and ended_at is not null")
-                .param(run.id())
-                .query(Integer.class)
-                .single();
-    }
-
-    /** Who answered what about failures, and why. */
-    public List<String> answersToFailures(Run run) {
-        return jdbc.sql("select person || ': ' || choice || ': ' || comment_text from decision where root_id = ?"
-                        + " and task = 'Task_ResolveFailure' order by no")
-                .param(run.id())
-                .query(String.class)
-                .list();
     }
 
     /** Runs a command line on a node outside any run, and returns its output. */

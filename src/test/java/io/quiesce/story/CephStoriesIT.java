@@ -2,6 +2,8 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.support.StepFailureReason;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
         run.failsAt("Task_StopMonitors", "ce-3").answer("retry");
         hosts.fixConnection("ce-3");
-        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4").answer("skip");
+        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("skip");
 
         run.endsAt("End_ClusterIsOff");
         assertThat(run.ending()).contains("1 node");
@@ -171,8 +175,13 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.asks("Task_ApprovePlan");
         run.write(FORGED_PLAN);
 
-        run.approve().failsAt("Task_SwitchOnHosts").answer("skip");
-        run.failsAt("Task_SwitchOnHosts").answer("abandon");
+        run.approve()
+                .failsAt("Task_SwitchOnHosts")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("skip");
+        run.failsAt("Task_SwitchOnHosts")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
 
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).isEmpty();
@@ -187,7 +196,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.write(FORGED_PLAN);
         ScriptedCeph.MONITORS.forEach(node -> hosts.fix(node, Fault.ODD_OUTPUT));
 
-        run.failsAt("Task_SampleCommand").answer("abandon");
+        run.failsAt("Task_SampleCommand")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
         run.endsAt("End_RestartAbandoned");
         assertThat(run.column("select step from command where root_id = ?"))
                 .contains("Task_StartMonitors")
@@ -205,7 +216,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.write(FORGED_PLAN);
         hosts.fixConnection("ce-3");
 
-        run.failsAt("Task_StartMonitors").answer("abandon");
+        run.failsAt("Task_StartMonitors")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.isWhole()).isFalse();
     }
@@ -220,6 +233,7 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         StoryRun.Question again = run.approve().asks("Task_ApprovePlan");
 
         assertThat(again.shows("planView").findValuesAsText("agreedBy")).containsExactly("operator");
+        run.findings().assertHas(HostCode.CLOCK_SKEW);
         again.answerAs("approver", "reject");
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();
@@ -252,7 +266,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     void aHostThatStayedOnIsTakenBackAfterAbandonedRuns() {
         hosts.fault("ce-1", Fault.IGNORES_SHUTDOWN);
         StoryRun first = startOn(STOP_HOST, "ce-1").approve();
-        first.failsAt("Task_WaitUntilHostsAreOff", "ce-1").answer("abandon");
+        first.failsAt("Task_WaitUntilHostsAreOff", "ce-1")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("abandon");
         first.endsAt("End_StopAbandoned");
         StoryRun second = startOn(STOP_HOST, "ce-1").approve();
         second.until("a second shutdown", () -> hosts.changes("shutdown").size() == 2);

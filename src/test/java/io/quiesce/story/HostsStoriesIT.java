@@ -2,6 +2,8 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.support.StepFailureReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,8 +23,10 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
         hosts.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
         StoryRun run = start(SHUTDOWN).approve();
 
-        run.failsAt("Task_HaltApplications").answer("retry");
-        StoryRun.Question again = run.failsAt("Task_HaltApplications");
+        run.failsAt("Task_HaltApplications")
+                .because(StepFailureReason.UNEXPECTED_EXIT_CODE)
+                .answer("retry");
+        StoryRun.Question again = run.failsAt("Task_HaltApplications").because(StepFailureReason.UNEXPECTED_EXIT_CODE);
         assertThat(hosts.changes()).isEmpty();
         again.answer("skip");
 
@@ -35,7 +39,8 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
         hosts.fault("db-2", Fault.IGNORES_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
 
-        StoryRun.Question failure = run.failsAt("Task_WaitUntilHostsAreOff", "db-2");
+        StoryRun.Question failure =
+                run.failsAt("Task_WaitUntilHostsAreOff", "db-2").because(StepFailureReason.NODE_NOT_DOWN);
         assertThat(hosts.off()).containsExactly("db-1");
         hosts.fix("db-2", Fault.IGNORES_SHUTDOWN);
         failure.answer("retry");
@@ -49,7 +54,9 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
     void aRestartStartsApplicationsThatAnAbandonedShutdownHalted() {
         hosts.fault("db-2", Fault.IGNORES_SHUTDOWN);
         StoryRun shutdown = start(SHUTDOWN).approve();
-        shutdown.failsAt("Task_WaitUntilHostsAreOff", "db-2").answer("abandon");
+        shutdown.failsAt("Task_WaitUntilHostsAreOff", "db-2")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("abandon");
         shutdown.endsAt("End_ShutdownAbandoned");
 
         hosts.loseCommands("db-1", "ledger");
@@ -72,11 +79,14 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
     void aRunThatIsAbortedOrGivenUpEarlyLeavesTheHostsAsTheyAre() {
         hosts.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
         StoryRun abandoned = start(SHUTDOWN).approve();
-        abandoned.failsAt("Task_HaltApplications").answer("abandon");
+        abandoned
+                .failsAt("Task_HaltApplications")
+                .because(StepFailureReason.UNEXPECTED_EXIT_CODE)
+                .answer("abandon");
         abandoned.endsAt("End_ShutdownAbandoned");
 
         StoryRun shutdown = start(SHUTDOWN).approve();
-        shutdown.failsAt("Task_HaltApplications");
+        shutdown.failsAt("Task_HaltApplications").because(StepFailureReason.UNEXPECTED_EXIT_CODE);
         shutdown.abort();
         shutdown.endsAt("End_ShutdownAborted");
 
@@ -98,6 +108,7 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
 
         run.approve();
 
+        run.findings().assertHas(HostCode.CLOCK_SKEW);
         run.asks("Task_ApprovePlan").answerAs("approver", "reject");
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();

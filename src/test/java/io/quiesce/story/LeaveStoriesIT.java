@@ -2,6 +2,11 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.vxvm.plan.CvmCode;
+import io.quiesce.vxvm.plan.JoinCode;
+import io.quiesce.vxvm.plan.LeaveCode;
+import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,6 +58,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
         for (String node : hosts.nodes()) {
             StoryRun run = start(LEAVE, Map.of("node", node));
+            run.findings().assertBlocks(hosts.isMember(node) ? LeaveCode.LAST_MEMBER : LeaveCode.NOT_A_MEMBER);
             run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
             run.endsAt("End_PlanWasRejected");
         }
@@ -61,11 +67,16 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     }
 
     @ParameterizedTest
-    @CsvSource({"vb-1, UNREACHABLE", "vb-2, UNREACHABLE", "vb-1, OTHER_RECONFIGURATION"})
-    void aPlanIsNotApprovedWhile(String node, Fault fault) {
+    @CsvSource({
+        "vb-1, UNREACHABLE, MEMBER_IS_SILENT",
+        "vb-2, UNREACHABLE, NODE_IS_SILENT",
+        "vb-1, OTHER_RECONFIGURATION, NOT_QUIET"
+    })
+    void aPlanIsNotApprovedWhile(String node, Fault fault, CvmCode finding) {
         hosts.fault(node, fault);
         StoryRun run = planned(LEAVE);
 
+        run.findings().assertBlocks(finding);
         run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
 
         run.endsAt("End_PlanWasRejected");
@@ -84,7 +95,8 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun rejoin = planned(REJOIN);
         time.pass(PLAN_AGES);
         hosts.joinByHand("vb-2");
-        rejoin.approve().asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+        rejoin.approve().findings().assertBlocks(JoinCode.MEMBER_ALREADY);
+        rejoin.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
 
         rejoin.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();
@@ -104,7 +116,8 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun run = planned(LEAVE);
         run.write(Map.of("planHash", "0".repeat(64)));
 
-        abandon(run.approve());
+        run.approve().asks("Task_ResolveFailure").because(StepFailureReason.PLAN_ALTERED);
+        abandon(run);
 
         assertThat(hosts.changes()).isEmpty();
     }
@@ -116,10 +129,18 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun run = planned(LEAVE);
         hosts.rebootByHand("vb-1");
 
-        run.approve().asks("Task_ResolveFailure").answer("retry");
-        run.failsAt("Task_HandOverMaster").answer("skip");
+        run.approve()
+                .asks("Task_ResolveFailure")
+                .because(StepFailureReason.UNEXPECTED_REBOOT)
+                .answer("retry");
+        run.failsAt("Task_HandOverMaster")
+                .because(VxvmFailureReason.NO_SUCCESSOR)
+                .answer("skip");
 
-        assertThat(run.failsAt("Task_WaitUntilNodeMayLeave").shows("failure").toString())
+        assertThat(run.failsAt("Task_WaitUntilNodeMayLeave")
+                        .because(VxvmFailureReason.LEAVE_BLOCKED)
+                        .shows("failure")
+                        .toString())
                 .contains("vb-1");
         abandon(run);
     }
@@ -129,7 +150,8 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun run = planned(LEAVE);
         hosts.makeMasterByHand("vb-2");
 
-        StoryRun.Question failure = run.approve().failsAt("Task_HandOverMaster");
+        StoryRun.Question failure =
+                run.approve().failsAt("Task_HandOverMaster").because(VxvmFailureReason.NO_SUCCESSOR);
         assertThat(hosts.changes("leave")).isEmpty();
         hosts.makeMasterByHand("vb-1");
         failure.answer("retry");
@@ -163,7 +185,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     @Test
     void aKernelOpenerThatAnApplicationHidFromThePlanIsWaitedFor() {
         hosts.fault("vb-2", Fault.KERNEL_OPENER);
-        StoryRun run = planned(LEAVE).approve();
+        StoryRun run = start(LEAVE, Map.of("node", "vb-2")).approve();
 
         assertThat(run.asks(LONG_DRAIN).shows("drain").toString()).contains(JOURNAL, "unknown");
         assertThat(hosts.changes()).containsExactly("halt batch");
@@ -180,7 +202,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
         run.force(LONG_DRAIN, "offline-anyway");
 
-        run.failsAt("Task_LeaveCluster");
+        run.failsAt("Task_LeaveCluster").because(VxvmFailureReason.REQUEST_REFUSED);
         abandon(run);
     }
 
@@ -240,7 +262,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     void aPersonDecidesWhenALeaveIsKeptFromBeingSentForTooLong() {
         StoryRun run = heldUpLeave();
 
-        run.failsAt("Task_WaitUntilNodeMayLeave");
+        run.failsAt("Task_WaitUntilNodeMayLeave").because(VxvmFailureReason.LEAVE_BLOCKED);
 
         abandon(run);
     }
@@ -345,7 +367,7 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
         failure.answer("retry");
 
-        run.failsAt("Task_LeaveCluster");
+        run.failsAt("Task_LeaveCluster").because(VxvmFailureReason.MEMBER_AGAIN);
         assertThat(hosts.changes("leave")).containsExactly("vb-2");
     }
 

@@ -3,6 +3,9 @@ package io.quiesce.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.basics.Json;
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -56,12 +59,26 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void anAnswerThatComesTooLateIsRefusedAsAConflict() {
+        StoryRun run = start(SHUTDOWN);
+        StoryRun.Question approval = run.asks("Task_ApprovePlan");
+        approval.answer("reject");
+
+        assertThat(approval.statusOf("complete", "approve")).isEqualTo(409);
+        assertThat(approval.statusOf("submit-form", "approve")).isEqualTo(409);
+        run.endsAt("End_PlanWasRejected");
+    }
+
+    @Test
     void takesClusterAndPlanFromTheLeaseAndNotFromVariables() {
         StoryRun run = start(SHUTDOWN);
         run.asks("Task_ApprovePlan").refusesWith("approve", "planHash");
         run.write(Map.of("cluster", "another-cluster", "planHash", "made-up"));
 
-        run.approve().asks("Task_ResolveFailure").answer("abandon");
+        run.approve()
+                .asks("Task_ResolveFailure")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
 
         run.endsAt(ABANDONED);
         assertThat(hosts.changes()).isEmpty();
@@ -74,6 +91,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.cutPower("ovs-e2");
 
         StoryRun.Question again = run.approve().asks("Task_ApprovePlan");
+        run.findings().assertHas(ShutdownCode.OFF_ALREADY);
         assertThat(again.shows("planView").findValuesAsText("agreedBy")).containsExactly("operator");
         assertThat(hosts.changes()).isEmpty();
         time.pass(PLAN_AGES);
@@ -142,7 +160,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     @Test
     void goesOnWithoutAnAnswerOnceASilentNodeAnswersAgain() {
         hosts.fault("ovs-e1", Fault.DEAF_GUESTS);
-        StoryRun run = start(SHUTDOWN, IMPATIENT).approve();
+        StoryRun run = start(SHUTDOWN).approve();
         run.asks(LONG_VM_DRAIN);
         hosts.fault("ovs-m3", Fault.UNREACHABLE);
         run.failsAt("Task_SampleVirtualMachines", "ovs-m3");
@@ -244,7 +262,10 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
         confirmation.answerAs("approver", "confirm");
 
-        assertThat(run.failsAt("Task_PowerOffNodes").shows("failure").toString())
+        assertThat(run.failsAt("Task_PowerOffNodes")
+                        .because(OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER)
+                        .shows("failure")
+                        .toString())
                 .contains("vpool1/ovs-m1");
         assertThat(hosts.off()).isEmpty();
     }
@@ -259,7 +280,9 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
                 .update();
         run.asks("Task_ConfirmForce").answerAs("approver", "confirm");
 
-        run.failsAt("Task_DeleteSnapshots").answer("retry");
+        run.failsAt("Task_DeleteSnapshots")
+                .because(OpenVStorageFailureReason.FLUSH_UNFINISHED)
+                .answer("retry");
         run.asks(LONG_FLUSH);
         assertThat(hosts.off()).isEmpty();
         run.force(LONG_FLUSH, "proceed");
@@ -276,7 +299,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.startWorkload("web01");
         hosts.fix("ovs-m2", Fault.FROZEN_FLUSH);
 
-        StoryRun.Question failure = run.failsAt("Task_PowerOffNodes");
+        StoryRun.Question failure = run.failsAt("Task_PowerOffNodes").because(OpenVStorageFailureReason.GUESTS_MAY_RUN);
         assertThat(failure.shows("failure").toString()).contains("ovs-e1", "web01");
         assertThat(hosts.changes("shutdown")).isEmpty();
         hosts.stopWorkload("web01");
@@ -292,7 +315,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.fault("ovs-e1", Fault.LIBVIRT_DOWN);
         hosts.fix("ovs-m2", Fault.FROZEN_FLUSH);
 
-        StoryRun.Question failure = run.failsAt("Task_PowerOffNodes");
+        StoryRun.Question failure = run.failsAt("Task_PowerOffNodes").because(OpenVStorageFailureReason.GUESTS_MAY_RUN);
         assertThat(hosts.changes("shutdown")).isEmpty();
         failure.answer("skip");
 
@@ -307,13 +330,14 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     void asksAboutEachNodeThatDoesNotGoOff() {
         hosts.fault("ovs-e2", Fault.IGNORES_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
-        StoryRun.Question extra = run.failsAt("Task_WaitUntilDown", "ovs-e2");
+        StoryRun.Question extra = run.failsAt("Task_WaitUntilDown", "ovs-e2").because(StepFailureReason.NODE_NOT_DOWN);
         assertThat(hosts.off()).containsExactly("ovs-e1");
         hosts.fix("ovs-e2", Fault.IGNORES_SHUTDOWN);
         hosts.fault("ovs-m3", Fault.UNREACHABLE);
         extra.answer("retry");
 
-        StoryRun.Question master = run.failsAt("Task_PowerOffNodes", "ovs-m3");
+        StoryRun.Question master =
+                run.failsAt("Task_PowerOffNodes", "ovs-m3").because(StepFailureReason.SHUTDOWN_NOT_REQUESTED);
         assertThat(hosts.off()).doesNotContain("ovs-m3");
         hosts.fix("ovs-m3", Fault.UNREACHABLE);
         master.answer("retry");
@@ -328,8 +352,12 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.fault("ovs-m3", Fault.IGNORES_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
 
-        run.failsAt("Task_WaitUntilDown", "ovs-e2").answer("skip");
-        run.failsAt("Task_WaitUntilDown", "ovs-m3").answer("abandon");
+        run.failsAt("Task_WaitUntilDown", "ovs-e2")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("skip");
+        run.failsAt("Task_WaitUntilDown", "ovs-m3")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("abandon");
 
         run.endsAt(ABANDONED);
         assertThat(run.ending()).contains("2 virtual machines", "nodes stay on");
@@ -344,12 +372,13 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     void waitsForASnapshotThatWasBegunAfterTheFirstNodeWentOff() {
         hosts.fault("ovs-e2", Fault.IGNORES_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
-        StoryRun.Question extra = run.failsAt("Task_WaitUntilDown", "ovs-e2");
+        StoryRun.Question extra = run.failsAt("Task_WaitUntilDown", "ovs-e2").because(StepFailureReason.NODE_NOT_DOWN);
         hosts.fault("ovs-m1", Fault.FOREIGN_SNAPSHOT);
         hosts.fix("ovs-e2", Fault.IGNORES_SHUTDOWN);
         extra.answer("retry");
 
-        StoryRun.Question snapshot = run.failsAt("Task_PowerOffNodes");
+        StoryRun.Question snapshot =
+                run.failsAt("Task_PowerOffNodes").because(OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER);
         assertThat(hosts.off()).containsExactly("ovs-e1");
         hosts.fix("ovs-m1", Fault.FOREIGN_SNAPSHOT);
         snapshot.answer("retry");
@@ -362,7 +391,8 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
     void mastersWaitForAnExtraThatIsSilentButHasPower(String whoRetries) {
         hosts.fault("ovs-e2", Fault.HANGS_IN_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
-        StoryRun.Question failure = run.failsAt("Task_WaitUntilDown", "ovs-e2");
+        StoryRun.Question failure =
+                run.failsAt("Task_WaitUntilDown", "ovs-e2").because(StepFailureReason.NODE_NOT_DOWN);
         time.pass(Duration.ofMinutes(2));
         assertThat(hosts.off()).containsExactly("ovs-e1");
 
@@ -389,6 +419,17 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.endsAt(IS_OFF);
         assertThat(hosts.off()).isEqualTo(ScriptedOpenVStorage.STORAGE_NODES);
+    }
+
+    @Test
+    void asksOnlyTheMastersIfBothExtrasWereOffBefore() {
+        List.of("ovs-e1", "ovs-e2").forEach(hosts::cutPower);
+        StoryRun run = start(SHUTDOWN).approve();
+
+        run.failsAt("Task_BeginFlush", "vpool1/ovs-e1", "vpool1/ovs-e2").answer("skip");
+
+        run.endsAt(IS_OFF);
+        assertThat(hosts.changes("shutdown")).containsExactlyInAnyOrderElementsOf(ScriptedOpenVStorage.MASTERS);
     }
 
     // Aborts and deletions

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
+import io.quiesce.execution.api.FailureAssert;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.scenario.ShownFindings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -62,12 +65,25 @@ final class StoryRun {
                     .isBetween(400, 499);
         }
 
+        /** Returns the HTTP status of an answer through this endpoint of the task. */
+        int statusOf(String endpoint, String choice) {
+            return new Desk(port, "approver")
+                    .post(path + "/" + endpoint, Desk.variables(Map.of("decision", choice)))
+                    .status();
+        }
+
         private Desk.Answer send(String person, String choice) {
             return send(person, Map.of("decision", choice, "comment", "as the story goes"));
         }
 
         private Desk.Answer send(String person, Map<String, Object> values) {
             return new Desk(port, person).post(path + "/complete", Desk.variables(values));
+        }
+
+        /** Asserts the reason of the failure that the question is about. */
+        Question because(FailureReason reason) {
+            FailureAssert.assertThatVariable(shows("failure").toString()).hasReason(reason);
+            return this;
         }
 
         /** The current value of a JSON variable that the form shows. */
@@ -94,6 +110,12 @@ final class StoryRun {
     List<String> questions() {
         return column(
                 "select task_def_key_ from act_ru_task t, (%s) i where t.proc_inst_id_ = i.id".formatted(INSTANCES));
+    }
+
+    /** The findings of the plan that waits for its approval. */
+    ShownFindings findings() {
+        asks("Task_ApprovePlan");
+        return ShownFindings.of(run);
     }
 
     StoryRun approve() {

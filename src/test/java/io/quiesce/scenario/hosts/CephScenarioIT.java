@@ -14,9 +14,6 @@ abstract class CephScenarioIT extends ScenarioIT {
 
     static final Map<String, Object> WHOLE = Map.of("cluster", "ceph-lab", "reason", "power work");
 
-    /** All but the client. */
-    static final List<String> CEPH = List.of("ce-1", "ce-2", "ce-3", "ce-4");
-
     @Override
     public String cluster() {
         return "ceph-lab";
@@ -35,13 +32,6 @@ abstract class CephScenarioIT extends ScenarioIT {
     void assertEnd(Run run, String end) {
         assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo(end);
         assertThat(leases()).isZero();
-    }
-
-    /** Waits until the long-wait question names {@code what}. An earlier one may have named something else. */
-    void awaitLeft(Run run, String what) {
-        await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> assertThat(
-                        run.shown("Task_DecideLongWait", "drain").toString())
-                .contains(what));
     }
 
     List<String> happened(String effect) {

@@ -13,21 +13,6 @@ import org.junit.jupiter.api.Test;
 class ControllersIT extends ScenarioIT {
 
     @Test
-    void mastersWaitForAnExtraThatIsSilentButHasPower() {
-        hosts.fault("ovs-e2", "hangs-in-shutdown", Map.of());
-        Run run = startAndApprove();
-
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText())
-                .contains("ovs-e2", "its port is closed, but its power is still on");
-        assertThat(hosts.off()).containsExactly("ovs-e1");
-        hosts.power("ovs-e2", "off");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.off()).hasSize(5);
-    }
-
-    @Test
     void asksAboutAnExtraWhosePowerNobodyCanTell() {
         hosts.fault("ovs-e2", "bmc-wrong-password", Map.of());
         Run run = startAndApprove();
@@ -43,37 +28,5 @@ class ControllersIT extends ScenarioIT {
         run.decide("operator", "Task_ResolveFailure", "retry");
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-    }
-
-    @Test
-    void goesOnWithoutAnAnswerOnceTheExtraHasNoPowerAnyMore() {
-        hosts.fault("ovs-e2", "hangs-in-shutdown", Map.of());
-        Run run = startAndApprove();
-        run.awaitTask("Task_ResolveFailure");
-        lookNow(run);
-        assertThat(run.tasks()).containsExactly("Task_ResolveFailure");
-
-        hosts.power("ovs-e2", "off");
-        lookNow(run);
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.off()).hasSize(5);
-        assertThat(answersToFailures(run)).containsExactly("Quiesce: retry: ovs-e2 is off now.");
-    }
-
-    @Test
-    void goesOnAfterBothExtrasWentOffWhileNobodyCouldTell() {
-        hosts.fault("ovs-e1", "bmc-dead", Map.of());
-        hosts.fault("ovs-e2", "bmc-wrong-password", Map.of());
-        Run run = startAndApprove();
-        run.awaitTask("Task_ResolveFailure");
-        assertThat(hosts.off()).containsExactly("ovs-e1", "ovs-e2");
-
-        hosts.mend("ovs-e1", "bmc-dead");
-        hosts.mend("ovs-e2", "bmc-wrong-password");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.off()).hasSize(5);
     }
 }

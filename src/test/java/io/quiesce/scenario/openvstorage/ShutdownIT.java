@@ -1,118 +1,20 @@
 package io.quiesce.scenario.openvstorage;
 
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
-import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
-import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
-import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
-import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the normal shutdown and its variations by their effects on the hosts. */
+/** The variations of a shutdown that depend on real connections, real time or real logins. */
 @Tag("matrix")
 class ShutdownIT extends ScenarioIT {
-
-    @Test
-    void powersTheBackendOffLastIfAskedFor() {
-        Run run = start(Run.with(SHUTDOWN, "powerOffBackend", true));
-        run.approve();
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        List<String> off = hosts.effects("node off").stream().map(Effect::node).toList();
-        assertThat(off).hasSize(7);
-        assertThat(off.subList(5, 7)).containsExactlyInAnyOrder("ovs-b1", "ovs-b2");
-    }
-
-    @Tag("ci")
-    @Test
-    void sendsNothingThatActsBeforeThePlanIsApproved() {
-        Run run = start(SHUTDOWN);
-        run.awaitTask("Task_ApprovePlan");
-
-        assertThat(hosts.effects()).noneMatch(effect -> !effect.effect().startsWith("service"));
-        assertThat(run.shown("Task_ApprovePlan", "planView").asText()).contains("ovs-m1", "power off");
-    }
-
-    @Tag("ci")
-    @Test
-    void aRejectedPlanChangesNothingAndCanBeStartedAgain() {
-        Run run = start(Run.with(Run.with(SHUTDOWN, "drainLimit", "20 minutes"), "powerOffBackend", true));
-        run.decide("approver", "Task_ApprovePlan", "reject");
-
-        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
-        assertThat(hosts.off()).isEmpty();
-        assertThat(leases()).isZero();
-
-        Run again = run.next("open-vstorage-shutdown");
-
-        assertThat(again.variable("reason")).isEqualTo(SHUTDOWN.get("reason"));
-        assertThat(again.variable("drainLimit")).isEqualTo(run.variable("drainLimit"));
-        assertThat(again.variable("powerOffBackend")).isEqualTo("true");
-        assertThat(run.next("open-vstorage-shutdown").id())
-                .as("who clicks twice comes to the same run")
-                .isEqualTo(again.id());
-        assertThat(again.abort("operator", "enough").status()).isEqualTo(202);
-    }
-
-    @Test
-    void asksAtASlowFlushAndGoesOnWhenItEndsByItself() {
-        hosts.fault("ovs-e1", "slow-flush", Map.of("factor", 60));
-        Run run = start(Run.with(SHUTDOWN, "drainLimit", "PT2S"));
-        run.approve();
-
-        run.decide("operator", "Task_DecideLongFlush", "wait");
-        run.awaitTask("Task_DecideLongFlush");
-        hosts.mend("ovs-e1", "slow-flush");
-
-        await().atMost(Duration.ofSeconds(60))
-                .until(() -> !run.tasks().contains("Task_DecideLongFlush") || run.ended());
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(run.ending()).isEqualTo("Environment is off");
-        assertThat(hosts.snapshotsLeft()).isEmpty();
-    }
-
-    /** The guest would lose power, and its writes since the flush would not be in the backend. */
-    @Test
-    void asksAboutAMachineThatSomebodyHasStartedDuringTheFlush() {
-        hosts.fault("ovs-m2", "frozen-flush", Map.of());
-        Run run = startAndApprove();
-        run.awaitTask("Task_DecideLongFlush");
-        byHand("ovs-e1", "virsh start web01");
-        hosts.mend("ovs-m2", "frozen-flush");
-
-        run.assertThatFailure().hasReason(GUESTS_MAY_RUN).isOn("ovs-e1").mentions("web01");
-        assertThat(hosts.effects("shutdown requested")).isEmpty();
-        byHand("ovs-e1", "virsh destroy web01");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-    }
-
-    @Tag("ci")
-    @Test
-    void callsAFrozenFlushStuckAndLeavesNoSnapshotWhenItIsAbandoned() {
-        hosts.fault("ovs-m2", "frozen-flush", Map.of());
-        Run run = startAndApprove();
-
-        assertThat(run.shown("Task_DecideLongFlush", "drain").asText()).contains("\"why\":\"stuck\"");
-        run.decide("operator", "Task_DecideLongFlush", "abandon");
-
-        assertThat(run.end()).isEqualTo("End_ShutdownWasAbandoned");
-        assertThat(hosts.snapshotsLeft()).isEmpty();
-        assertThat(hosts.off()).isEmpty();
-        assertThat(leases()).isZero();
-    }
 
     @Test
     void doesNotAskAgainAtOnceAfterAPersonSaidWait() {
@@ -187,136 +89,6 @@ class ShutdownIT extends ScenarioIT {
         assertThat(hosts.snapshotsLeft()).isEmpty();
     }
 
-    @Tag("ci")
-    @Test
-    void goesOnByItselfWhenTheFlushEndsWhileASecondPersonIsAsked() {
-        hosts.fault("ovs-m2", "frozen-flush", Map.of());
-        Run run = startAndApprove();
-        run.decide("operator", "Task_DecideLongFlush", "proceed");
-        run.awaitTask("Task_ConfirmForce");
-
-        hosts.mend("ovs-m2", "frozen-flush");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(run.ending()).isEqualTo("Environment is off");
-        assertThat(notes(run))
-                .contains("The question 'Confirm force' closed by itself: the run goes on without an answer.");
-    }
-
-    @Test
-    void triesLaterWhereAnEarlierSnapshotIsStillOnItsWay() {
-        // an hourly snapshot of the framework blocks new ones until it is in the backend
-        hosts.fault("ovs-m1", "previous-snapshot-pending", Map.of("seconds", 40));
-        Run run = startAndApprove();
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.effects("snapshot made"))
-                .filteredOn(effect -> effect.object().contains("/quiesce-"))
-                .hasSize(12);
-        assertThat(hosts.snapshotsLeft()).noneMatch(snapshot -> snapshot.contains("/quiesce-"));
-    }
-
-    @Test
-    void asksAboutAHaltedVolumeAndGoesOnWithoutItIfAPersonSkipsIt() {
-        hosts.fault("ovs-m1", "halted-volume", Map.of("volume", "db01-data"));
-        Run run = start(SHUTDOWN);
-        assertThat(run.shown("Task_ApprovePlan", "planView").asText()).contains("needs consent", "halted");
-        run.approve();
-
-        assertThat(run.shown("Task_ResolveFailure", "failure").asText()).contains("vpool1/", "halted");
-        assertThat(hosts.off()).isEmpty();
-        run.decide("operator", "Task_ResolveFailure", "skip");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(run.ending()).isEqualTo("Environment is off, 1 volume was not flushed");
-        assertThat(hosts.effects("snapshot made")).hasSize(11).noneMatch(effect -> effect.object()
-                .contains("db01-data"));
-    }
-
-    @Test
-    void destroysADeafMachineOnlyByDecisionOfTwoPeople() {
-        hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
-        Run run = startAndApprove();
-
-        assertThat(run.shown("Task_DecideLongVmDrain", "drain").asText()).contains("web01", "ovs-e1");
-        assertThat(hosts.effects("vm destroyed")).isEmpty();
-        run.decide("operator", "Task_DecideLongVmDrain", "destroy");
-        run.decide("operator", "Task_ConfirmForce", "refuse"); // the requester withdraws
-        run.decide("operator", "Task_DecideLongVmDrain", "destroy");
-        assertThat(hosts.effects("vm destroyed")).isEmpty();
-        // neither person is shown this guest
-        byHand("ovs-m3", "virsh start build01");
-        run.decide("approver", "Task_ConfirmForce", "confirm");
-
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        run.shown("Task_DecideLongVmDrain", "drain").asText())
-                .contains("build01")
-                .doesNotContain("web01"));
-        byHand("ovs-m3", "virsh shutdown build01");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.effects("vm destroyed")).extracting(Effect::object).containsExactly("web01");
-    }
-
-    @Test
-    void asksAboutEachNodeThatDoesNotGoOff() {
-        hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
-        Run run = startAndApprove();
-
-        run.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("ovs-e2");
-        assertThat(hosts.off()).containsExactly("ovs-e1");
-        hosts.mend("ovs-e2", "ignores-shutdown");
-        hosts.fault("ovs-m3", "unreachable", Map.of());
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> run.assertThatFailure()
-                .hasReason(SHUTDOWN_NOT_REQUESTED)
-                .isOn("ovs-m3"));
-        assertThat(hosts.off()).doesNotContain("ovs-m3");
-        hosts.mend("ovs-m3", "unreachable");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(hosts.off()).hasSize(5);
-    }
-
-    /** The framework takes snapshots until its masters are off. A half-uploaded one may keep a volume from starting. */
-    @Test
-    void waitsForASnapshotThatWasBegunAfterTheFirstNodeWentOff() {
-        hosts.fault("ovs-e2", "ignores-shutdown", Map.of());
-        Run run = startAndApprove();
-        run.assertThatFailure().hasReason(NODE_NOT_DOWN).isOn("ovs-e2");
-        hosts.fault("ovs-m1", "previous-snapshot-pending", Map.of("seconds", 600));
-        hosts.mend("ovs-e2", "ignores-shutdown");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        await().atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> run.assertThatFailure().hasReason(SNAPSHOT_IN_TRANSFER));
-        assertThat(hosts.off()).containsExactly("ovs-e1");
-        hosts.mend("ovs-m1", "previous-snapshot-pending");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-    }
-
-    @Test
-    void goesOnWithoutAnAnswerOnceASilentNodeAnswersAgain() {
-        hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
-        Run run = startAndApprove();
-        run.awaitTask("Task_DecideLongVmDrain");
-        hosts.fault("ovs-m3", "unreachable", Map.of());
-        run.awaitTask("Task_ResolveFailure");
-        lookNow(run);
-        assertThat(answersToFailures(run)).isEmpty();
-
-        hosts.mend("ovs-e1", "acpi-deaf-vm");
-        hosts.mend("ovs-m3", "unreachable");
-        lookNow(run);
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(answersToFailures(run)).containsExactly("Quiesce: retry: ovs-m3 answers again.");
-    }
-
     @Test
     void goesOnWhenTheLineIsCutInTheMiddleOfAStep() {
         hosts.fault("ovs-m2", "drops-line", Map.of("match", "volumes-begin", "when", "during", "count", 1));
@@ -350,23 +122,5 @@ class ShutdownIT extends ScenarioIT {
         assertThat(hosts.journal("ovs-m3")).isEmpty();
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");
-    }
-
-    @Tag("ci")
-    @Test
-    void takesClusterAndPlanFromTheLeaseAndNotFromVariables() {
-        Run run = start(SHUTDOWN);
-        run.awaitTask("Task_ApprovePlan");
-
-        Desk.Answer answer =
-                run.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve", "planHash", "made-up"));
-        assertThat(answer.ok()).as("an answer carries what its form asks for").isFalse();
-        run.write(Map.of("cluster", "another-cluster", "planHash", "made-up"));
-        run.approve();
-
-        run.assertThatFailure().hasReason(PLAN_ALTERED);
-        assertThat(hosts.effects()).noneMatch(effect -> !effect.effect().startsWith("service"));
-        run.decide("operator", "Task_ResolveFailure", "abandon");
-        assertThat(run.end()).isEqualTo("End_ShutdownWasAbandoned");
     }
 }

@@ -3,12 +3,10 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,11 +31,6 @@ class BareIT extends VxScenarioIT {
     @BeforeEach
     void nobodyLeftBefore() {
         jdbc.sql("delete from leave_record").update();
-    }
-
-    private void leaveByHand() {
-        byHand("vb-2", "batchctl stop && umount /data && vxclustadm stopnode");
-        awaitEffect("left cluster");
     }
 
     @Tag("slice")
@@ -68,35 +61,6 @@ class BareIT extends VxScenarioIT {
     }
 
     @Test
-    void anOldPlanIsShownAgainIfSomethingWasDoneByHandMeanwhile() {
-        Run leave = start(LEAVE, of("vb-2"));
-        leave.awaitTask("Task_ApprovePlan");
-        // a plan counts as old after 15 minutes
-        clock.putForward(Duration.ofMinutes(16));
-        byHand("vb-2", "batchctl stop");
-        leave.approve();
-
-        assertThat(leave.shown("Task_ApprovePlan", "planView").asText())
-                .contains("will not be done any more", "halt batch");
-        leave.decide("operator", "Task_ApprovePlan", "reject");
-        assertEnd(leave, "End_PlanWasRejected");
-
-        byHand("vb-2", "umount /data && vxclustadm stopnode");
-        awaitEffect("left cluster");
-        Run rejoin = start(REJOIN, of("vb-2"));
-        rejoin.awaitTask("Task_ApprovePlan");
-        clock.putForward(Duration.ofMinutes(16));
-        byHand("vb-2", "vxclustadm -m vcs -t gab startnode");
-        awaitEffect("joined cluster");
-        rejoin.approve();
-
-        assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText()).contains("new finding");
-        ShownFindings.of(rejoin).assertBlocks(JoinCode.MEMBER_ALREADY);
-        rejoin.decide("operator", "Task_ApprovePlan", "reject");
-        assertEnd(rejoin, "End_PlanWasRejected");
-    }
-
-    @Test
     void theMasterComesBackAsTheCfsPrimaryThatItWas() {
         assertEnd(leaving("vb-1"), "End_NodeHasLeftCleanly");
         assertThat(happened("master moved")).containsExactly("vb-2");
@@ -108,52 +72,6 @@ class BareIT extends VxScenarioIT {
                 .containsExactly("vb-2", "vb-1");
         assertThat(happened("mounted")).containsExactly("/data");
         assertThat(happened("master moved")).containsExactly("vb-2");
-    }
-
-    @Tag("ci")
-    @Test
-    void theLastMemberDoesNotLeave() {
-        leaveByHand();
-        Run leave = start(LEAVE, of("vb-1"));
-
-        Desk.Answer answer = leave.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
-
-        assertThat(answer.status()).isNotEqualTo(204);
-        assertThat(answer.message()).contains("vb-1: " + LeaveCode.LAST_MEMBER.text());
-        leave.decide("operator", "Task_ApprovePlan", "reject");
-        assertEnd(leave, "End_PlanWasRejected");
-        assertThat(happened("left cluster")).containsExactly("vb-2");
-    }
-
-    /** Only this refusal passes with time, so the step retries the join without asking a person. */
-    @Tag("ci")
-    @Test
-    void aNodeThatIsTurnedAwayWhileTheOthersRecoverIsAskedAgain() {
-        leaveByHand();
-        hosts.fault("vb-2", "join-refused", Map.of("reason", "recovery in progress"));
-        Run rejoin = rejoining("vb-2");
-
-        awaitUntil(() -> hosts.effects("join refused").size() >= 2);
-        assertThat(samples(rejoin, "join").toString()).contains("recovery in progress");
-        assertThat(rejoin.tasks()).isEmpty();
-        hosts.mend("vb-2", "join-refused");
-
-        assertEnd(rejoin, "End_NodeIsBack");
-        assertThat(happened("joined cluster")).containsExactly("vb-2");
-    }
-
-    @Tag("ci")
-    @Test
-    void anyOtherRefusalIsAPersonsDecision() {
-        leaveByHand();
-        hosts.fault("vb-2", "join-refused", Map.of("reason", "protocol version out of range"));
-        Run rejoin = rejoining("vb-2");
-
-        assertThat(rejoin.shown("Task_ResolveFailure", "failure").asText()).contains("protocol version out of range");
-        hosts.mend("vb-2", "join-refused");
-        rejoin.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertEnd(rejoin, "End_NodeIsBack");
     }
 
     // A leave that waits

@@ -4,20 +4,15 @@ import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.plan.FindingCode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
-import io.quiesce.vxvm.plan.CvmCode;
-import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.OpenVolumeCode;
 import io.quiesce.vxvm.vcs.VcsCode;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** A leave does no harm under VCS, which unmounts busy file systems by force and alone may take the node out. */
 @Tag("matrix")
@@ -103,51 +98,17 @@ class LeaveSafetyIT extends VxScenarioIT {
 
     // Blocked plans
 
-    /** A fault that blocks the plan, with the code of its finding. */
-    enum Obstacle {
-        UNKNOWN_OPENER("unmanaged-opener", Map.of("volume", "rawdg/rawvol"), OpenVolumeCode.KERNEL_OPENER),
-        FROZEN_GROUP("frozen-group", Map.of("group", "ora_mnt"), VcsCode.FROZEN),
-        FROZEN_CVM("frozen-group", Map.of("group", "cvm"), VcsCode.CVM_FROZEN),
-        ADMIN_WAIT("admin-wait", Map.of("resource", "weblogs_mnt"), VcsCode.GIVEN_UP),
-        NO_CONFIGURATION("vxconfigd-disabled", Map.of(), CvmCode.CONFIGD_DISABLED),
-        SERVICEGUARD("serviceguard", Map.of(), LeaveCode.SERVICEGUARD);
-
-        private final String fault;
-        private final Map<String, Object> parameters;
-        private final FindingCode code;
-
-        Obstacle(String fault, Map<String, Object> parameters, FindingCode code) {
-            this.fault = fault;
-            this.parameters = parameters;
-            this.code = code;
-        }
-    }
-
     @Tag("ci")
-    @ParameterizedTest
-    @EnumSource(names = {"UNKNOWN_OPENER", "FROZEN_GROUP", "ADMIN_WAIT"})
-    void aPlanIsNotApprovedWhile(Obstacle obstacle) {
-        blocks(obstacle);
-    }
-
-    @Tag("ci")
-    @ParameterizedTest
-    @EnumSource(
-            names = {"UNKNOWN_OPENER", "FROZEN_GROUP", "ADMIN_WAIT"},
-            mode = EnumSource.Mode.EXCLUDE)
-    void aPlanIsNotApprovedEither(Obstacle obstacle) {
-        blocks(obstacle);
-    }
-
-    private void blocks(Obstacle obstacle) {
-        hosts.fault("vx-4", obstacle.fault, obstacle.parameters);
+    @Test
+    void aPlanIsNotApprovedWhileAGroupIsFrozen() {
+        hosts.fault("vx-4", "frozen-group", Map.of("group", "ora_mnt"));
         Run run = start(LEAVE, of("vx-4"));
 
         Desk.Answer answer = run.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"));
 
         assertThat(answer.status()).as(answer.body().toString()).isGreaterThanOrEqualTo(400);
         assertThat(answer.message()).contains("cannot be approved while something blocks it");
-        ShownFindings.of(run).assertRefusedFor(obstacle.code, answer);
+        ShownFindings.of(run).assertRefusedFor(VcsCode.FROZEN, answer);
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(run, "End_PlanWasRejected");
         assertNobodyWasAskedToLeave();
