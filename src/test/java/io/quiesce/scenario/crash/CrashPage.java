@@ -57,6 +57,7 @@ final class CrashPage {
 
             Kills *before* the step has sent anything, *during* its first change or other command, and *after* its end but before its result is stored.
             A row is complete if each step was killed at least three times at each moment, on H2 or PostgreSQL.
+            Steps are those of the current diagrams, so a step added since the tested version makes its row incomplete.
 
             | runbook | steps | before | during | after | version | complete |
             |---|---|---|---|---|---|---|
