@@ -11,6 +11,9 @@ import org.camunda.bpm.model.bpmn.instance.Activity;
 /**
  * The element template for calling a phase of one stack. It maps the variables that the shipped call maps.
  *
+ * <p>A call with two output mappings must have an input mapping that is an expression. Without one, the Modeler
+ * overwrites the first output mapping with the second when it updates the template.
+ *
  * @param key the id of the phase, and behind a dot the group of nodes if the call names one
  * @param label the name without the suffix that tells it from a step of the same name
  */
