@@ -15,341 +15,103 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.lang.ArchRule;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
+import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.transcript.TranscribingRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Rules for the dependencies between packages and for the shape of classes, each with its reason. */
+/** Rules for the shape of packages and classes, each with its reason. See also {@link PackageRulesTest}. */
 class ArchitectureTest {
 
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.quiesce");
+    private static final JavaClasses PRODUCT = ProductClasses.ALL;
 
     private static final JavaClasses TESTS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.ONLY_INCLUDE_TESTS)
             .importPackages("io.quiesce");
 
-    private static final List<String> JDK = List.of("java..", "javax..", "jdk.net..", "org.jspecify.annotations..");
+    /** The files that use Camunda's {@code impl} packages. This list may only shrink. */
+    private static final String USE_ENGINE_INTERNALS =
+            """
+            AllowedAccess AnsweredForms AnsweredTasks AskedQuestion CalendarPlugin Claim CommandRules
+            CommentsOfVisibleTasks CompiledSchemaParser Condition CronInZone DecisionCheck DecisionScopes
+            DeployedStart DeploymentCheck DeploymentRefused DiagramParser ElementProperties EndedRuns EngineFaults
+            EngineFiles EngineRules EngineTime ExpressionCheck Expressions Feel FormReader FurtherFields GivenByCall
+            HistoryPlugin JobLocks KeepShutdownRecord KeptForce ListWhatWasTaken LoginPage MissingAddresses OnBehalf
+            PageTokenFilter PasswordRules PlainWordings PlanAtApproval QueriesWithoutCode ReachedEnd
+            ReadOnlyExpressions ReadOnlyResolver RefusalInterceptor Respondent RestrictedParse RunEnd
+            RunbookParseListener RunbookPlugin SandboxPlugin SelectNodes ShortenedExpression StartForms
+            StatisticsFilter StepBehavior TakeLease TaskAnswer TaskComment TaskForm TaskHandover TaskQuestions
+            TaskRights TaskRun TextLimits Timers Variables Visitor WebappSessionFilter Work
+            """;
 
-    private static final String JACKSON = "com.fasterxml.jackson..";
+    /** The files that name Camunda's tables. This list may only shrink. */
+    private static final String USE_ENGINE_TABLES =
+            """
+            ActivityQueries AlarmRows CountQueries DeletedHistory Evidence JobLocks LabDatabase Leases LongestWaits
+            MatterRows OldRuns PowerFailureRuns RunConditions RunIndex RunList RunSearch RunsByWord TextLimits
+            WordsOfEarlierRuns WorkRows
+            """;
 
-    /** The libraries that steps may use. */
-    private static final List<String> OF_STEPS = List.of(
-            "org.camunda.bpm.engine..",
-            "org.camunda.spin..",
-            JACKSON,
-            "org.slf4j..",
-            "org.springframework.beans.factory..",
-            "org.springframework.boot.context.properties..",
-            "org.springframework.context.annotation..",
-            "org.springframework.stereotype..");
-
-    /**
-     * The dependencies that one package may have besides the JDK.
-     *
-     * @param ours our own packages, without the prefix {@code io.quiesce}
-     * @param libraries package patterns
-     */
-    record Knowledge(String of, List<String> ours, List<String> libraries, String because) {
-        @Override
-        public String toString() {
-            return of;
-        }
-    }
-
-    static Stream<Knowledge> knowledge() {
-        return Stream.of(
-                new Knowledge("basics", List.of(), List.of(JACKSON), "every package may use it"),
-                new Knowledge(
-                        "database",
-                        List.of(),
-                        List.of(
-                                "org.camunda.bpm.engine",
-                                "com.zaxxer.hikari..",
-                                "org.flywaydb.core..",
-                                "org.slf4j..",
-                                "org.springframework.."),
-                        "it judges a database by its contents and its errors alone"),
-                new Knowledge(
-                        "command",
-                        List.of(),
-                        List.of(),
-                        "it is the vocabulary that everybody speaks, so whatever it knew everybody would know"),
-                new Knowledge(
-                        "inventory",
-                        List.of("command"),
-                        List.of("org.yaml.snakeyaml.."),
-                        "what exists does not depend on how it is reached; it reads its file itself to name line and path"),
-                new Knowledge(
-                        "plan",
-                        List.of(),
-                        List.of(),
-                        "what was found and what is going to be done is said alike for every stack"),
-                new Knowledge(
-                        "ssh",
-                        List.of("command", "inventory"),
-                        List.of("net.schmizz..", "com.hierynomus..", "org.slf4j.."),
-                        "the wire must not know the engine, the database or the web"),
-                new Knowledge(
-                        "hosts",
-                        List.of("command", "inventory", "plan"),
-                        List.of(),
-                        "what is asked of any host is asked alike, whatever storage it serves"),
-                new Knowledge(
-                        "openvstorage",
-                        List.of("command", "hosts", "inventory", "plan"),
-                        List.of(JACKSON),
-                        "what an operator asks of a stack is told from outputs alone, so it is tested without an engine"),
-                new Knowledge(
-                        "vxvm",
-                        List.of("command", "hosts", "inventory", "plan"),
-                        List.of(JACKSON),
-                        "what an operator asks of a stack is told from outputs alone, so it is tested without an engine"),
-                new Knowledge(
-                        "power",
-                        List.of("command", "inventory"),
-                        List.of(JACKSON),
-                        "switching power is a verb on a node, whoever asks for it"),
-                new Knowledge(
-                        "transcript",
-                        List.of("command", "plan"),
-                        List.of(
-                                JACKSON,
-                                "org.flywaydb.core.api..",
-                                // the words of commands are read on a thread that starts and ends with the application
-                                "org.slf4j..",
-                                "org.springframework.context..",
-                                "org.springframework.dao..",
-                                "org.springframework.jdbc..",
-                                "org.springframework.transaction..",
-                                "org.springframework.stereotype.."),
-                        "evidence is written the same, whoever acts and why"),
-                new Knowledge(
-                        "lease",
-                        List.of("plan", "transcript"),
-                        List.of(
-                                "org.camunda.bpm.engine..",
-                                JACKSON,
-                                "org.springframework.jdbc..",
-                                "org.springframework.dao..",
-                                "org.springframework.beans.factory..",
-                                "org.springframework.stereotype..",
-                                "org.springframework.transaction.."),
-                        "who holds a cluster depends on which runs exist and on nothing that a run does"),
-                new Knowledge(
-                        "execution",
-                        List.of("command", "transcript"),
-                        List.of(
-                                "org.camunda.bpm.engine..",
-                                "org.camunda.bpm.model..",
-                                "org.camunda.spin..",
-                                JACKSON,
-                                "org.slf4j..",
-                                "com.zaxxer.hikari..",
-                                "org.flywaydb.core..",
-                                "org.springframework.."),
-                        "it moves tokens, whatever the steps do"),
-                new Knowledge(
-                        "steps",
-                        List.of(
-                                "command",
-                                "hosts",
-                                "inventory",
-                                "lease",
-                                "plan",
-                                "power",
-                                "runbooks",
-                                "transcript",
-                                "execution"),
-                        OF_STEPS,
-                        "a step is a verb: no wire, no SQL, no web; and what all stacks share knows none of them"),
-                new Knowledge(
-                        "openvstorage.steps",
-                        List.of(
-                                "command",
-                                "hosts",
-                                "inventory",
-                                "lease",
-                                "openvstorage",
-                                "plan",
-                                "power",
-                                "runbooks",
-                                "steps",
-                                "transcript",
-                                "execution"),
-                        OF_STEPS,
-                        "a stack knows itself and no other"),
-                new Knowledge(
-                        "vxvm.steps",
-                        List.of(
-                                "command",
-                                "hosts",
-                                "inventory",
-                                "lease",
-                                "plan",
-                                "power",
-                                "runbooks",
-                                "steps",
-                                "transcript",
-                                "vxvm",
-                                "execution"),
-                        OF_STEPS,
-                        "a stack knows itself and no other"),
-                new Knowledge(
-                        "runbooks",
-                        List.of("command", "inventory", "lease", "plan", "transcript", "execution"),
-                        List.of(
-                                "org.camunda..",
-                                "org.joda.time..",
-                                "javax.script..",
-                                "javax.xml.stream..",
-                                // the engine's statements, which say into which column a text goes
-                                "org.apache.ibatis..",
-                                JACKSON,
-                                // the status of an answer that comes too late
-                                "jakarta.ws.rs.core..",
-                                "org.slf4j..",
-                                "org.springframework.beans.factory..",
-                                "org.springframework.boot.context..",
-                                "org.springframework.context..",
-                                "org.springframework.core.io..",
-                                "org.springframework.dao..",
-                                "org.springframework.jdbc..",
-                                "org.springframework.scheduling..",
-                                "org.springframework.stereotype..",
-                                "org.springframework.transaction..",
-                                "org.w3c.dom.."),
-                        "it does the same for every diagram, so it knows no step"),
-                new Knowledge(
-                        "notifications",
-                        List.of("plan", "runbooks.files", "transcript", "execution"),
-                        List.of(
-                                "org.camunda.bpm.engine..",
-                                "org.camunda.bpm.model..",
-                                JACKSON,
-                                "jakarta.mail..",
-                                "org.slf4j..",
-                                "org.springframework.."),
-                        "it tells what others know of a run, and does nothing to it"),
-                new Knowledge(
-                        "powerfailure",
-                        List.of(
-                                "command",
-                                "inventory",
-                                "lease",
-                                "notifications",
-                                "plan",
-                                "power",
-                                "runbooks",
-                                "steps",
-                                "transcript",
-                                "execution"),
-                        List.of(
-                                "org.camunda.bpm.engine..",
-                                "org.slf4j..",
-                                "org.springframework.beans..",
-                                "org.springframework.dao..",
-                                "org.springframework.jdbc..",
-                                "org.springframework.scheduling..",
-                                "org.springframework.stereotype..",
-                                "org.springframework.transaction.."),
-                        "it answers for people who are away, by the plan that they would read"),
-                new Knowledge(
-                        "access",
-                        List.of(),
-                        List.of(
-                                "org.camunda..",
-                                JACKSON,
-                                "jakarta.servlet..",
-                                "jakarta.ws..",
-                                "org.slf4j..",
-                                "org.springframework.."),
-                        "who may do what is told from people and groups alone"),
-                new Knowledge(
-                        "metrics",
-                        List.of("command", "inventory", "runbooks", "execution"),
-                        List.of(
-                                "io.prometheus.metrics..",
-                                "org.springframework.boot.actuate.health..",
-                                "org.springframework.context.annotation..",
-                                "org.springframework.jdbc..",
-                                "org.springframework.stereotype..",
-                                "org.springframework.transaction.."),
-                        "who only watches must not be able to change anything"),
-                new Knowledge(
-                        "lab",
-                        List.of(),
-                        List.of(
-                                "org.apache.sshd..",
-                                "com.sun.net.httpserver..",
-                                "org.bouncycastle..",
-                                JACKSON,
-                                "jakarta.servlet..",
-                                "org.slf4j..",
-                                "org.springframework.."),
-                        "what it pretends must not share a parser or a constant with the code that it proves"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("knowledge")
-    void aPackageKnowsOnlyWhatItMay(Knowledge knowledge) {
-        String itself = "io.quiesce." + knowledge.of() + "..";
-        Set<String> allowed = new LinkedHashSet<>(JDK);
-        allowed.add(itself);
-        knowledge.ours().forEach(name -> allowed.add("io.quiesce." + name + ".."));
-        allowed.addAll(knowledge.libraries());
-        if (!knowledge.of().equals("lab")) {
-            allowed.add("io.quiesce.basics");
-        }
-        if (knowledge.ours().contains("execution") || knowledge.of().equals("execution")) {
-            allowed.add("io.quiesce.database");
-        }
-
-        ArchRule rule = classes()
-                .that()
-                .resideInAPackage(itself)
-                .and()
-                // the steps of a stack have a rule of their own
-                .resideOutsideOfPackage("io.quiesce." + knowledge.of() + ".steps..")
-                .should()
-                .onlyDependOnClassesThat(resideInAnyPackage(allowed.toArray(String[]::new))
-                        .or(describe("are arrays of the JDK's", a -> a.getBaseComponentType()
-                                .isPrimitive())))
-                .because(knowledge.because());
-
-        rule.check(PRODUCT);
+    /** Camunda 7 is at its end of life, and each of these files is a place where a fork of it may differ. */
+    @Test
+    void onlyTheListedFilesUseTheInternalsOfTheEngine() throws IOException {
+        assertThat(sourcesWith(Pattern.compile("org\\.camunda\\.[\\w.]*\\.impl\\.")))
+                .containsExactlyInAnyOrder(USE_ENGINE_INTERNALS.split("\\s+"));
+        assertThat(sourcesWith(Pattern.compile("(?i)\\bACT_(RU|HI|RE|GE|ID)_")))
+                .containsExactlyInAnyOrder(USE_ENGINE_TABLES.split("\\s+"));
     }
 
     @Test
-    void everyPackageHasARuleOfItsOwn() {
-        List<String> ruled = new ArrayList<>(knowledge().map(Knowledge::of).toList());
-        ruled.addAll(List.of("runs", "start"));
+    void sharedCodeNamesNoVariableOfAStack() throws IOException {
+        Set<String> ofStacks = variablesSetIn("io.quiesce.openvstorage", "io.quiesce.vxvm");
+        ofStacks.removeAll(variablesSetIn("io.quiesce.steps"));
+        // ordinary words that the shared code uses with a meaning of its own
+        ofStacks.removeAll(Set.of("nodes", "differs"));
+        Pattern literal = Pattern.compile("[\"'|](%s)[\"'|]".formatted(String.join("|", ofStacks)));
 
-        assertThat(ourPackages()).extracting(JavaPackage::getRelativeName).isSubsetOf(ruled);
-        assertThat(ourPackages()).hasSizeGreaterThan(9);
+        assertThat(ofStacks).contains("rabbitRuns", "keptOnline");
+        assertThat(sourcesWith(literal, "openvstorage", "vxvm")).isEmpty();
+    }
+
+    private static Set<String> variablesSetIn(String... packages) {
+        return Stream.of(packages)
+                .flatMap(name -> StepCatalogue.in(name).all().stream())
+                .flatMap(step -> step.sets().keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The names of the product's source files that match, outside the given top-level packages. */
+    private static List<String> sourcesWith(Pattern pattern, String... outside) throws IOException {
+        Path root = Path.of("src/main/java/io/quiesce");
+        List<String> names = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Stream.of(outside).noneMatch(root.relativize(file)::startsWith)
+                        && pattern.matcher(Files.readString(file)).find()) {
+                    names.add(file.getFileName().toString().replace(".java", ""));
+                }
+            }
+        }
+        return names;
     }
 
     @Test
@@ -445,15 +207,9 @@ class ArchitectureTest {
         assertThat(readersOf("io.quiesce.runs.evidence.ListedNote"))
                 .as("notes are shown, as JSON")
                 .isEmpty();
-        try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            for (Path source : sources.filter(Files::isRegularFile).toList()) {
-                if (SENTENCE.matcher(Files.readString(source)).find()) {
-                    assertThat(source.getFileName().toString())
-                            .as("who reads sentences that earlier releases wrote")
-                            .isEqualTo("ReleasedDecisions.java");
-                }
-            }
-        }
+        assertThat(sourcesWith(SENTENCE))
+                .as("who reads sentences that earlier releases wrote")
+                .isSubsetOf("ReleasedDecisions");
     }
 
     /** Matches code that reads the text of a stored JSON value, or searches within one of its fields. */
@@ -509,7 +265,7 @@ class ArchitectureTest {
                 .toList();
 
         assertThat(bad).as("a name such as Manager or Helper says nothing").isEmpty();
-        assertThat(ourPackages())
+        assertThat(ProductClasses.topPackages())
                 .extracting(JavaPackage::getRelativeName)
                 .doesNotContain("util", "common", "service", "impl", "dto", "model");
     }
@@ -600,11 +356,5 @@ class ArchitectureTest {
                     .as("%s: a program called by absolute path would be the real one, also in the lab", source)
                     .doesNotContainPattern(program);
         }
-    }
-
-    private static List<JavaPackage> ourPackages() {
-        return PRODUCT.getPackage("io.quiesce").getSubpackages().stream()
-                .filter(found -> !found.getClassesInPackageTree().isEmpty())
-                .toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
@@ -26,6 +27,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
     private final RunbookParseListener listener;
     private final DeploymentCheck check;
     private final StartForms startForms;
+    private final StepCatalogue steps;
     private final ObjectProvider<KeptForce> force;
     private final ObjectProvider<RefusedAttempts> attempts;
     private final ObjectProvider<Transcript> transcript;
@@ -35,6 +37,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
             RunbookParseListener listener,
             DeploymentCheck check,
             StartForms startForms,
+            StepCatalogue steps,
             ObjectProvider<KeptForce> force,
             ObjectProvider<RefusedAttempts> attempts,
             ObjectProvider<Transcript> transcript,
@@ -42,6 +45,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         this.listener = listener;
         this.check = check;
         this.startForms = startForms;
+        this.steps = steps;
         this.force = force;
         this.attempts = attempts;
         this.transcript = transcript;
@@ -53,8 +57,8 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         engine.setCustomPostBPMNParseListeners(joined(engine.getCustomPostBPMNParseListeners(), List.of(listener)));
         engine.setCustomPreDeployers(
                 joined(engine.getCustomPreDeployers(), List.of(check, new EngineFiles(), startForms)));
-        engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject));
-        engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject));
+        engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject, steps.variables()));
+        engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject, steps.variables()));
 
         // the first interceptor sees the refusals of all others
         engine.setCustomPreCommandInterceptorsTxRequired(joined(

@@ -145,5 +145,10 @@ public @interface Described {
         String name();
 
         String text();
+
+        VariableRole[] roles() default {};
+
+        /** The field of this variable that lists the objects which a force would cover; empty if it lists none. */
+        String rows() default "";
     }
 }

@@ -2,6 +2,7 @@ package io.quiesce.execution.catalogue;
 
 import io.quiesce.execution.api.Described;
 import java.beans.Introspector;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -20,8 +21,10 @@ import org.springframework.util.ClassUtils;
 public final class StepCatalogue {
 
     private final SortedMap<String, StepDescription> steps;
+    private final StepVariables variables;
 
-    private StepCatalogue(SortedMap<String, StepDescription> steps) {
+    private StepCatalogue(SortedMap<String, StepDescription> steps, StepVariables variables) {
+        this.variables = variables;
         this.steps = Collections.unmodifiableSortedMap(steps);
     }
 
@@ -35,6 +38,7 @@ public final class StepCatalogue {
         ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AnnotationTypeFilter(Described.class));
         SortedMap<String, StepDescription> steps = new TreeMap<>();
+        List<Described> descriptions = new ArrayList<>();
         for (BeanDefinition found : scanner.findCandidateComponents(packageName)) {
             Class<?> type = ClassUtils.resolveClassName(
                     String.valueOf(found.getBeanClassName()), ClassUtils.getDefaultClassLoader());
@@ -42,9 +46,14 @@ public final class StepCatalogue {
             Described described = type.getAnnotation(Described.class);
             if (described != null) {
                 steps.put(bean, StepDescription.of(bean, type, described));
+                descriptions.add(described);
             }
         }
-        return new StepCatalogue(steps);
+        return new StepCatalogue(steps, new StepVariables(descriptions));
+    }
+
+    public StepVariables variables() {
+        return variables;
     }
 
     /** The step that a diagram calls by this name. */

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  * @param question the question for the second person after a forceful choice
  * @param cost the cost of the forceful choice, in words; empty if there is none
  * @param declared the question that the task declares; empty if it declares none, or one that the rules refuse
- * @param closedBy the variables that a parallel step sets to true when the question needs no answer any more
+ * @param closedBy the variables that a parallel step sets to true when the question needs no answer any more;
+ *     empty if the task declares neither them nor its question
  */
 public record Choices(
         String task,
@@ -28,13 +29,13 @@ public record Choices(
         Optional<String> question,
         String cost,
         Optional<Question> declared,
-        List<String> closedBy) {
+        Optional<List<String>> closedBy) {
 
     public Choices {
         allowed = List.copyOf(allowed);
         needComment = Set.copyOf(needComment);
         forceful = Set.copyOf(forceful);
-        closedBy = List.copyOf(closedBy);
+        closedBy = closedBy.map(List::copyOf);
         if (allowed.isEmpty()) {
             throw new IllegalArgumentException("the user task " + task + " has no choices");
         }
@@ -61,8 +62,8 @@ public record Choices(
                 properties.getOrDefault("cost", ""),
                 declared,
                 declared.isPresent() || properties.containsKey("closedBy")
-                        ? listProperty(properties, "closedBy")
-                        : UndeclaredQuestion.CLOSED_BY);
+                        ? Optional.of(listProperty(properties, "closedBy"))
+                        : Optional.empty());
     }
 
     /**

@@ -10,6 +10,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.Work;
+import io.quiesce.execution.api.VariableRole;
+import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.TaskForm;
@@ -50,6 +53,7 @@ public final class DecisionCheck {
     private final Leases leases;
     private final List<DecisionRule> rules;
     private final Work work;
+    private final StepVariables variables;
 
     DecisionCheck(
             Transcript transcript,
@@ -60,7 +64,8 @@ public final class DecisionCheck {
             PlanAtApproval plan,
             Leases leases,
             List<DecisionRule> rules,
-            Work work) {
+            Work work,
+            StepCatalogue steps) {
         this.transcript = transcript;
         this.decisions = decisions;
         this.scopes = scopes;
@@ -70,6 +75,7 @@ public final class DecisionCheck {
         this.leases = leases;
         this.rules = List.copyOf(rules);
         this.work = work;
+        this.variables = steps.variables();
     }
 
     public void answered(TaskEntity task, Choices choices) {
@@ -175,8 +181,9 @@ public final class DecisionCheck {
         if (question(task) == CONFIRM_FORCE) {
             toConfirm.close(runId, task.getId(), Optional.empty());
         }
-        List<String> closedBy =
-                AskedQuestion.choices(task).map(Choices::closedBy).orElse(List.of());
+        List<String> closedBy = AskedQuestion.choices(task)
+                .map(choices -> choices.closedBy().orElseGet(() -> variables.withRole(VariableRole.CLOSES_QUESTION)))
+                .orElse(List.of());
         if (closedBy.stream().anyMatch(gone -> Boolean.TRUE.equals(task.getVariable(gone)))) {
             transcript.note(
                     runId,
@@ -211,7 +218,7 @@ public final class DecisionCheck {
 
     private ObjectNode shownValues(TaskEntity task) {
         Optional<TaskForm> form = TaskForm.of(task);
-        ObjectNode shown = ShownValues.of(form, task);
+        ObjectNode shown = ShownValues.of(form, task, variables);
         plan.variable(task).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view));
         if (question(task) == CONFIRM_FORCE) {
             keptForce.text(task).ifPresent(text -> shown.set(FORCE, Json.readTree(FORCE, text)));

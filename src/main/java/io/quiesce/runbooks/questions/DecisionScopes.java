@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.StepFailures;
+import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.plan.Naming;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -28,12 +29,11 @@ final class DecisionScopes {
     /** A variable that shows a list, and its field with the rows. */
     private record ShownList(String variable, String rows) {}
 
-    /** The first that exists counts. */
-    private static final List<ShownList> LISTS =
-            List.of(new ShownList("drain", "rows"), new ShownList("nodes", "rows"), new ShownList("rabbit", "what"));
-
     private final StepFailures failures;
     private final ObjectLists lists;
+
+    /** The first that exists counts. */
+    private final List<ShownList> shownLists;
 
     /**
      * What a choice would cover.
@@ -43,9 +43,12 @@ final class DecisionScopes {
      */
     record Covered(DecisionScope scope, JsonNode rows, String note) {}
 
-    DecisionScopes(StepFailures failures, ObjectLists lists) {
+    DecisionScopes(StepFailures failures, ObjectLists lists, StepCatalogue steps) {
         this.failures = failures;
         this.lists = lists;
+        this.shownLists = steps.variables().lists().entrySet().stream()
+                .map(list -> new ShownList(list.getKey(), list.getValue()))
+                .toList();
     }
 
     /** Returns the failure that the task is about; empty if there is none, or if the step has run again since. */
@@ -132,8 +135,8 @@ final class DecisionScopes {
         });
     }
 
-    private static Optional<ShownList> shownList(TaskEntity task) {
-        return LISTS.stream()
+    private Optional<ShownList> shownList(TaskEntity task) {
+        return shownLists.stream()
                 .filter(list -> ShownValues.variable(task, list.variable())
                         .path(list.rows())
                         .isArray())

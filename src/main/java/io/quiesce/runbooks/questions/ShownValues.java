@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
+import io.quiesce.execution.api.VariableRole;
+import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.runbooks.forms.TaskForm;
 import java.util.List;
 import java.util.Map;
@@ -26,16 +28,8 @@ import org.camunda.spin.plugin.variable.value.JsonValue;
  */
 public final class ShownValues {
 
-    /**
-     * The variables of steps whose record cannot be derived from the form. They are recorded whole if the form mentions
-     * them, or if there is no form. The shipped forms print them under conditions, which {@link TaskForm} does not
-     * evaluate. The hash tells which plan a task without a form was about.
-     */
-    private static final List<String> OF_STEPS =
-            List.of("drain", "failure", "force", "planView", "services", "controlsSaid", "planHash");
-
-    /** The other variables from which {@link DecisionScopes} takes the objects of a force. */
-    private static final List<String> OTHER_LISTS = List.of("nodes", "rabbit");
+    /** Evidence that no step declares. The hash tells which plan a task without a form was about. */
+    private static final List<String> SHARED_EVIDENCE = List.of("failure", "force", "planView", "planHash");
 
     /** The key of the form's columns in the record. The run pages reduce the recorded rows to these. */
     static final String TABLES = "tables";
@@ -47,9 +41,9 @@ public final class ShownValues {
     private ShownValues() {}
 
     /** Copies the evidence that fields of an answer are about to overwrite. The copies end with the transaction. */
-    public static void saveEvidence(VariableScope task, Set<String> answeredFields) {
-        Set<String> ofSteps = new TreeSet<>(OF_STEPS);
-        ofSteps.addAll(OTHER_LISTS);
+    public static void saveEvidence(VariableScope task, Set<String> answeredFields, StepVariables variables) {
+        Set<String> ofSteps = evidence(variables);
+        ofSteps.addAll(variables.lists().keySet());
         for (String name : ofSteps) {
             if (answeredFields.contains(name)) {
                 String evidence = variable(task, name).toString();
@@ -58,15 +52,26 @@ public final class ShownValues {
         }
     }
 
-    static ObjectNode of(Optional<TaskForm> form, VariableScope task) {
+    /**
+     * The variables whose record cannot be derived from the form. They are recorded whole if the form mentions them, or
+     * if there is no form. The shipped forms print them under conditions, which {@link TaskForm} does not evaluate.
+     */
+    private static Set<String> evidence(StepVariables variables) {
+        Set<String> names = new TreeSet<>(SHARED_EVIDENCE);
+        names.addAll(variables.withRole(VariableRole.EVIDENCE));
+        return names;
+    }
+
+    static ObjectNode of(Optional<TaskForm> form, VariableScope task, StepVariables variables) {
+        Set<String> evidence = evidence(variables);
         ObjectNode shown = Json.object();
-        for (String name : OF_STEPS) {
+        for (String name : evidence) {
             boolean isMentioned = form.isEmpty() || form.get().mentions(name);
             if (isMentioned && !variable(task, name).isNull()) {
                 shown.set(name, variable(task, name));
             }
         }
-        form.ifPresent(present -> addPrinted(present, task, shown));
+        form.ifPresent(present -> addPrinted(present, task, evidence, shown));
         return shown;
     }
 
@@ -78,12 +83,12 @@ public final class ShownValues {
         return value instanceof SpinJsonNode json ? Json.readTree(name, json.toString()) : Json.treeOf(value);
     }
 
-    private static void addPrinted(TaskForm form, VariableScope task, ObjectNode shown) {
+    private static void addPrinted(TaskForm form, VariableScope task, Set<String> evidence, ObjectNode shown) {
         Map<String, JsonNode> printed = new TreeMap<>();
         form.printedColumns().forEach((path, columns) -> printed.put(path, cells(valueAt(task, path), columns)));
         form.printedPaths().forEach(path -> printed.put(path, valueAt(task, path)));
         Set<String> leftOut = new TreeSet<>(form.fields());
-        leftOut.addAll(OF_STEPS);
+        leftOut.addAll(evidence);
         leftOut.addAll(RECORDED_ELSEWHERE);
         printed.forEach((path, value) -> {
             if (!value.isMissingNode() && !leftOut.contains(TaskForm.variableOf(path))) {

@@ -2,7 +2,6 @@ package io.quiesce.runbooks.questions;
 
 import io.quiesce.transcript.decisions.Question;
 import io.quiesce.transcript.decisions.ReleasedDecisions;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,9 +13,6 @@ import java.util.function.Predicate;
  * @param form the id of the task's form; empty if it has none
  */
 record UndeclaredQuestion(String task, String form, Set<String> choices) {
-
-    /** The variables that closed a question before tasks declared theirs. */
-    static final List<String> CLOSED_BY = List.of("drained", "nodesUp", "rabbitRuns", "healthy", "repairable");
 
     private static final Map<String, Question> BY_FORM = Map.of(
             "approve-plan", Question.APPROVE_PLAN,

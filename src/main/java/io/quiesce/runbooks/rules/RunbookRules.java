@@ -104,7 +104,7 @@ public final class RunbookRules implements DeploymentRules {
             case ABANDONMENT_IGNORED -> Abandonment.ignored(contents);
             case UNCAUGHT_ERROR -> ErrorRules.uncaughtError(contents);
             case UNKNOWN_ERROR -> ErrorRules.unknownError(contents);
-            case ENDLESS_WAIT -> contents.all().flatMap(WaitRules::endlessWait);
+            case ENDLESS_WAIT -> WaitRules.endlessWait(contents);
             case LEASE_NOT_FIRST ->
                 contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst);
             case SECOND_ABORT_HANDLER ->

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.tasks;
 
+import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.runbooks.forms.FormValues;
 import io.quiesce.runbooks.forms.PlainInserts;
 import io.quiesce.runbooks.questions.KeptForce;
@@ -22,10 +23,12 @@ public final class AnsweredForms extends FormServiceImpl {
 
     private final Supplier<KeptForce> force;
     private final Supplier<Transcript> transcript;
+    private final StepVariables stepVariables;
 
-    public AnsweredForms(Supplier<KeptForce> force, Supplier<Transcript> transcript) {
+    public AnsweredForms(Supplier<KeptForce> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
+        this.stepVariables = stepVariables;
     }
 
     @Override
@@ -48,7 +51,7 @@ public final class AnsweredForms extends FormServiceImpl {
 
     @Override
     public void submitTaskForm(String taskId, @Nullable Map<String, Object> variables) {
-        new TaskAnswer(commandExecutor, transcript, taskId, variables).give(() -> {
+        new TaskAnswer(commandExecutor, transcript, stepVariables, taskId, variables).give(() -> {
             super.submitTaskForm(taskId, variables);
             return taskId;
         });
@@ -57,7 +60,7 @@ public final class AnsweredForms extends FormServiceImpl {
     @Override
     public VariableMap submitTaskFormWithVariablesInReturn(
             String taskId, @Nullable Map<String, Object> variables, boolean deserialize) {
-        return new TaskAnswer(commandExecutor, transcript, taskId, variables)
+        return new TaskAnswer(commandExecutor, transcript, stepVariables, taskId, variables)
                 .give(() -> super.submitTaskFormWithVariablesInReturn(taskId, variables, deserialize));
     }
 }

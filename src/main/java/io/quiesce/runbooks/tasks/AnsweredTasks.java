@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.tasks;
 
+import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.TaskRun;
 import io.quiesce.runbooks.refusals.RequestRefused;
@@ -25,10 +26,12 @@ public final class AnsweredTasks extends TaskServiceImpl {
 
     private final Supplier<KeptForce> force;
     private final Supplier<Transcript> transcript;
+    private final StepVariables stepVariables;
 
-    public AnsweredTasks(Supplier<KeptForce> force, Supplier<Transcript> transcript) {
+    public AnsweredTasks(Supplier<KeptForce> force, Supplier<Transcript> transcript, StepVariables stepVariables) {
         this.force = force;
         this.transcript = transcript;
+        this.stepVariables = stepVariables;
     }
 
     @Override
@@ -55,7 +58,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
 
     @Override
     public void complete(String taskId, @Nullable Map<String, Object> variables) {
-        new TaskAnswer(commandExecutor, transcript, taskId, variables).give(() -> {
+        new TaskAnswer(commandExecutor, transcript, stepVariables, taskId, variables).give(() -> {
             super.complete(taskId, variables);
             return taskId;
         });
@@ -64,7 +67,7 @@ public final class AnsweredTasks extends TaskServiceImpl {
     @Override
     public VariableMap completeWithVariablesInReturn(
             String taskId, @Nullable Map<String, Object> variables, boolean deserialize) {
-        return new TaskAnswer(commandExecutor, transcript, taskId, variables)
+        return new TaskAnswer(commandExecutor, transcript, stepVariables, taskId, variables)
                 .give(() -> super.completeWithVariablesInReturn(taskId, variables, deserialize));
     }
 

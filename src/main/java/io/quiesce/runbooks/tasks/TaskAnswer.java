@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.tasks;
 
 import io.quiesce.database.TransientErrors;
+import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.ShownValues;
 import io.quiesce.runbooks.questions.TaskRights;
@@ -34,6 +35,7 @@ final class TaskAnswer {
 
     private final CommandExecutor engine;
     private final Supplier<Transcript> transcript;
+    private final StepVariables stepVariables;
     private final String taskId;
     private final Map<String, @Nullable Object> answer;
 
@@ -41,10 +43,12 @@ final class TaskAnswer {
     TaskAnswer(
             CommandExecutor engine,
             Supplier<Transcript> transcript,
+            StepVariables stepVariables,
             String taskId,
             @Nullable Map<String, @Nullable Object> answer) {
         this.engine = engine;
         this.transcript = transcript;
+        this.stepVariables = stepVariables;
         this.taskId = taskId;
         this.answer = answer == null ? Map.of() : answer;
     }
@@ -101,7 +105,7 @@ final class TaskAnswer {
             // another person's claim must not block the run; the transcript notes from whom the task was taken
             new TaskHandover(taskId, person, transcript).execute(context);
         }
-        ShownValues.saveEvidence(task, answer.keySet());
+        ShownValues.saveEvidence(task, answer.keySet(), stepVariables);
     }
 
     /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */

@@ -1,5 +1,6 @@
 package io.quiesce.runs.history;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.basics.Durations;
 import io.quiesce.plan.Debt;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public record RunFacts(
         List<Debt> owed,
         RunState state) {
 
+    @JsonIgnore
     public boolean isActive() {
         return state == RunState.running;
     }

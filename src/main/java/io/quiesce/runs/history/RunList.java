@@ -1,5 +1,7 @@
 package io.quiesce.runs.history;
 
+import io.quiesce.execution.api.VariableRole;
+import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.plan.Debt;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runbooks.deploy.DeletedHistory;
@@ -43,6 +45,7 @@ public final class RunList {
     private final Debts debts;
     private final DeletedHistory deleted;
     private final JdbcClient jdbc;
+    private final List<String> reasonVariables;
 
     RunList(
             HistoryService history,
@@ -50,13 +53,15 @@ public final class RunList {
             AbortedRuns aborted,
             Debts debts,
             DeletedHistory deleted,
-            JdbcClient jdbc) {
+            JdbcClient jdbc,
+            StepCatalogue steps) {
         this.history = history;
         this.identity = identity;
         this.aborted = aborted;
         this.debts = debts;
         this.deleted = deleted;
         this.jdbc = jdbc;
+        this.reasonVariables = steps.variables().withRole(VariableRole.END_REASON);
     }
 
     /** The facts of these runs, in this order; one that does not exist is left out. */
@@ -120,10 +125,11 @@ public final class RunList {
                 .list();
     }
 
-    /** Why the server that a run was to stop stayed on; empty if it did not. */
-    public Optional<String> keptOnlineReason(String runId) {
-        String sql = "select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = 'keptOnline'";
-        return jdbc.sql(sql).param(runId).query(String.class).list().stream()
+    /** Why a run ended without its work done, as one of its steps said; empty if none did. */
+    public Optional<String> endReason(String runId) {
+        String sql = "select TEXT_ from ACT_HI_VARINST where PROC_INST_ID_ = ? and NAME_ = ?";
+        return reasonVariables.stream()
+                .flatMap(name -> jdbc.sql(sql).params(runId, name).query(String.class).list().stream())
                 .filter(Objects::nonNull)
                 .findFirst()
                 .filter(reason -> !reason.isEmpty());

@@ -46,8 +46,7 @@ final class RunSummaries {
         if (run.isActive()) {
             return work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary;
         }
-        return withOffer(
-                runs.keptOnlineReason(run.id()).map(summary::withReason).orElse(summary), run);
+        return withOffer(runs.endReason(run.id()).map(summary::withReason).orElse(summary), run);
     }
 
     private RunSummary withOffer(RunSummary summary, RunFacts run) {

@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.transcript.Sample;
@@ -36,13 +37,15 @@ import org.springframework.stereotype.Component;
                         kind = InputKind.TEXT,
                         variable = true),
         sets = {
-            @Described.Sets(name = "drained", text = "true if nothing is left"),
+            @Described.Sets(name = "drained", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is left"),
             @Described.Sets(
                     name = "drainStuck",
                     text = "true if nothing has become less for too long (quiesce.drain.stuck-after)"),
             @Described.Sets(name = "nextSample", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "drain",
+                    roles = VariableRole.EVIDENCE,
+                    rows = "rows",
                     text = "what is left, the trend and the forecast, for the form of the decision")
         })
 @Component

@@ -4,6 +4,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
@@ -27,11 +28,20 @@ import org.springframework.stereotype.Component;
                 + " each vPool with a small volume. Then it judges what it saw. If a problem may pass "
                 + "by itself, the run waits, but not beyond its drain limit.",
         sets = {
-            @Described.Sets(name = "healthy", text = "true if nothing is wrong"),
-            @Described.Sets(name = "repairable", text = "true if something is to be started again now"),
-            @Described.Sets(name = "worthWaiting", text = "true if what is wrong may recover by itself"),
+            @Described.Sets(name = "healthy", roles = VariableRole.CLOSES_QUESTION, text = "true if nothing is wrong"),
+            @Described.Sets(
+                    name = "repairable",
+                    roles = {VariableRole.CLOSES_QUESTION, VariableRole.REQUESTS_ROUND},
+                    text = "true if something is to be started again now"),
+            @Described.Sets(
+                    name = "worthWaiting",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if what is wrong may recover by itself"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
-            @Described.Sets(name = "services", text = "what is wrong, for the form of Resolve services")
+            @Described.Sets(
+                    name = "services",
+                    roles = VariableRole.EVIDENCE,
+                    text = "what is wrong, for the form of Resolve services")
         },
         destructive = true,
         refusesOnly = true,

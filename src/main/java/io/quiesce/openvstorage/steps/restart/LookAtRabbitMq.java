@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.node.Repair;
 import io.quiesce.openvstorage.rabbitmq.Broker;
 import io.quiesce.openvstorage.rabbitmq.BrokerStart;
@@ -29,12 +30,22 @@ import org.springframework.stereotype.Component;
         text = "Asks every master of the approved plan how its broker is, and decides which to start now "
                 + "and which to wait for.",
         sets = {
-            @Described.Sets(name = "rabbitRuns", text = "true if the broker of every master runs"),
-            @Described.Sets(name = "rabbitStartable", text = "true if some are to be started now"),
-            @Described.Sets(name = "worthWaiting", text = "true if something may come up by itself"),
+            @Described.Sets(
+                    name = "rabbitRuns",
+                    roles = VariableRole.CLOSES_QUESTION,
+                    text = "true if the broker of every master runs"),
+            @Described.Sets(
+                    name = "rabbitStartable",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if some are to be started now"),
+            @Described.Sets(
+                    name = "worthWaiting",
+                    roles = VariableRole.REQUESTS_ROUND,
+                    text = "true if something may come up by itself"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
             @Described.Sets(
                     name = "rabbit",
+                    rows = "what",
                     text = "the brokers and what may be forced, for the form of Decide about RabbitMQ")
         },
         doneWhen = "rabbitRuns")

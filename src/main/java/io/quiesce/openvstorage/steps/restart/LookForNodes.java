@@ -10,6 +10,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.health.NodeBasics;
 import io.quiesce.openvstorage.health.NodeExaminer;
 import io.quiesce.openvstorage.restart.FirstStage;
@@ -47,9 +48,15 @@ import org.springframework.stereotype.Component;
                         required = true,
                         variable = true),
         sets = {
-            @Described.Sets(name = "nodesUp", text = "true if no node is waited for any more"),
+            @Described.Sets(
+                    name = "nodesUp",
+                    roles = VariableRole.CLOSES_QUESTION,
+                    text = "true if no node is waited for any more"),
             @Described.Sets(name = "nextLook", text = "how long to wait until the next poll, as a duration"),
-            @Described.Sets(name = "nodes", text = "the nodes that are waited for, for the form of Switch on by hand")
+            @Described.Sets(
+                    name = "nodes",
+                    rows = "rows",
+                    text = "the nodes that are waited for, for the form of Switch on by hand")
         },
         doneWhen = "nodesUp",
         needs = "switchOnNodes")

@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.steps.plan.ApprovedPlan;
@@ -32,7 +33,7 @@ import org.springframework.stereotype.Component;
                     text =
                             "how long the nodes may take to answer, as a duration; none if a person has to switch one on"),
             @Described.Sets(name = "waitingSince", text = "now"),
-            @Described.Sets(name = "controlsSaid", text = "what the BMCs said")
+            @Described.Sets(name = "controlsSaid", roles = VariableRole.EVIDENCE, text = "what the BMCs said")
         },
         destructive = true,
         plan = true,

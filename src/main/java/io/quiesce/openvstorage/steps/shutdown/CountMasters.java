@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.openvstorage.shutdown.QuorumGuard;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -23,7 +24,7 @@ import org.springframework.stereotype.Component;
                 + "of them stay without the server of the approved plan.",
         sets = {
             @Described.Sets(name = "quorumStays", text = "true if the server may go"),
-            @Described.Sets(name = "keptOnline", text = "why it may not")
+            @Described.Sets(name = "keptOnline", roles = VariableRole.END_REASON, text = "why it may not")
         },
         refusesOnly = true,
         plan = true,

@@ -3,6 +3,7 @@ package io.quiesce.openvstorage.steps.shutdown;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
@@ -24,7 +25,11 @@ import org.springframework.stereotype.Component;
         inOrder = "group",
         owes = "powerOffNodes",
         doneWhen = "!nodesLeft",
-        sets = @Described.Sets(name = "nodesLeft", text = "true if a node is left to power off"))
+        sets =
+                @Described.Sets(
+                        name = "nodesLeft",
+                        roles = VariableRole.REQUESTS_ROUND,
+                        text = "true if a node is left to power off"))
 @Component
 final class SelectNodes implements JavaDelegate {
 

@@ -4,6 +4,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.VariableRole;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
@@ -35,7 +36,10 @@ import org.springframework.stereotype.Component;
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "mayBeStopped", text = "true if nothing keeps the server online"),
-            @Described.Sets(name = "keptOnline", text = "what keeps it online, or empty"),
+            @Described.Sets(
+                    name = "keptOnline",
+                    roles = VariableRole.END_REASON,
+                    text = "what keeps it online, or empty"),
             @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
         },
         raisesStepFailed = false,

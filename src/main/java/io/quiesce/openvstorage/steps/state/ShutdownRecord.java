@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps.state;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.vms.MachineToStop;
 import java.time.Instant;
@@ -133,6 +134,7 @@ public record ShutdownRecord(
     }
 
     /** Whether every node that was up is stopped or left out, apart from backend nodes. */
+    @JsonIgnore
     public boolean isWhole() {
         return !roles.isEmpty()
                 && roles.entrySet().stream()

@@ -2,6 +2,8 @@ package io.quiesce.runbooks.rules.checks;
 
 import static io.quiesce.runbooks.rules.model.Diagram.has;
 
+import io.quiesce.execution.api.VariableRole;
+import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Expressions;
 import io.quiesce.runbooks.rules.model.Rule;
@@ -35,18 +37,26 @@ import org.camunda.bpm.model.xml.instance.ModelElementInstance;
  */
 public final class WaitRules {
 
-    /** The variables by which steps request another round. Each such step eventually stops requesting, or fails. */
-    private static final Pattern ROUND_REQUEST =
-            Pattern.compile("[$#]\\{\\s*(worthWaiting|repairable|rabbitStartable|nodesLeft)\\s*}?");
+    private static final Pattern ONE_VARIABLE = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}?");
 
     private static final String ENDLESS_EVENT =
             "It waits for something that may never happen, and nothing ends the wait.";
     private static final String ENDLESS_LOOP =
             "It waits again and again as long as nothing says otherwise, and nothing ends that.";
 
-    private WaitRules() {}
+    /** The variables by which steps request another round. */
+    private final List<String> roundRequests;
 
-    public static Stream<Violation> endlessWait(Diagram diagram) {
+    private WaitRules(List<String> roundRequests) {
+        this.roundRequests = roundRequests;
+    }
+
+    public static Stream<Violation> endlessWait(Contents contents) {
+        WaitRules rules = new WaitRules(contents.steps().variables().withRole(VariableRole.REQUESTS_ROUND));
+        return contents.all().flatMap(rules::endlessWait);
+    }
+
+    private Stream<Violation> endlessWait(Diagram diagram) {
         List<Violation> violations = new ArrayList<>();
         Set<ModelElementInstance> reportedScopes = new HashSet<>();
         for (FlowNode node : diagram.all(FlowNode.class).toList()) {
@@ -122,7 +132,7 @@ public final class WaitRules {
     }
 
     /** Returns the timers, and the sub-processes with a timer, that are in an unlimited loop. */
-    private static Stream<FlowNode> loops(Diagram diagram) {
+    private Stream<FlowNode> loops(Diagram diagram) {
         return diagram.all(FlowNode.class)
                 .filter(node -> (node instanceof BoundaryEvent && isTimer(node))
                         || diagram.within(node, IntermediateCatchEvent.class).anyMatch(WaitRules::isTimer))
@@ -131,7 +141,7 @@ public final class WaitRules {
     }
 
     /** Whether a user task or timer on another branch leads to a person or to a terminate end event. */
-    private static boolean isLimitedBeside(Diagram diagram, FlowNode node) {
+    private boolean isLimitedBeside(Diagram diagram, FlowNode node) {
         Set<FlowNode> reachableFromStart = diagram.in(node.getParentElement(), StartEvent.class)
                 .flatMap(start -> diagram.reachableFrom(start).stream())
                 .collect(Collectors.toSet());
@@ -144,17 +154,17 @@ public final class WaitRules {
     }
 
     /** Whether a run can loop back to the node without asking a person, and without a step requesting the round. */
-    private static boolean comesBack(Diagram diagram, FlowNode node) {
+    private boolean comesBack(Diagram diagram, FlowNode node) {
         return Diagram.reachable(next(diagram, node), one -> next(diagram, one)).contains(node);
     }
 
     /** Returns the successors that a run reaches without a person's answer or a step's request. */
-    private static List<FlowNode> next(Diagram diagram, FlowNode node) {
+    private List<FlowNode> next(Diagram diagram, FlowNode node) {
         List<FlowNode> next = new ArrayList<>();
         if (!asks(diagram, node)) {
             next.addAll(diagram.after(node));
             diagram.flowsFrom(node).stream()
-                    .filter(WaitRules::isRequestedRound)
+                    .filter(this::isRequestedRound)
                     .forEach(flow -> next.remove(flow.getTarget()));
         }
         if (!(node instanceof UserTask)) {
@@ -164,8 +174,10 @@ public final class WaitRules {
     }
 
     /** Whether the flow is taken only while a step requests another round. */
-    private static boolean isRequestedRound(SequenceFlow flow) {
-        return Expressions.conditionTexts(flow).anyMatch(ROUND_REQUEST.asMatchPredicate())
+    private boolean isRequestedRound(SequenceFlow flow) {
+        return Expressions.conditionTexts(flow)
+                        .map(ONE_VARIABLE::matcher)
+                        .anyMatch(condition -> condition.matches() && roundRequests.contains(condition.group(1)))
                 && !(flow.getSource() instanceof ExclusiveGateway gateway && flow.equals(gateway.getDefault()));
     }
 }

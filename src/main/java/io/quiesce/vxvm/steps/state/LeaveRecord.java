@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps.state;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.vxvm.vcs.GroupMove;
 import io.quiesce.vxvm.volumes.ClusterMount;
 import java.util.ArrayList;
@@ -69,6 +70,7 @@ public record LeaveRecord(
     }
 
     /** Whether this run may have made the node leave. */
+    @JsonIgnore
     public boolean isPastReturn() {
         return leave != LeaveProgress.NOT_ASKED && leave != LeaveProgress.BACK;
     }
