@@ -4,11 +4,11 @@ package io.quiesce.command;
  * Runs command lines on nodes. Thread-safe. {@link #run} blocks until the command finishes, its deadline passes or the
  * connection breaks. Failures of a node or the network are returned as results, never thrown.
  *
- * <p>A step gets its runner from its assignment:
+ * <p>A step gets its runner from its context:
  *
  * <pre>{@code
  * Command command = Command.read("kernel", CommandLine.of("uname", "-r"), Duration.ofSeconds(10));
- * CommandResult result = assignment.runner().run(new Target("lab", "node1"), command);
+ * CommandResult result = context.runner().run(new Target("lab", "node1"), command);
  * String message = result instanceof CommandResult.Exited exited && exited.ok()
  *         ? "kernel " + exited.out().text().strip()
  *         : "kernel unknown: " + Reading.endingText(result);

@@ -1,6 +1,6 @@
 package io.quiesce.execution;
 
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +23,8 @@ public final class GivenByCall {
     private GivenByCall() {}
 
     /** Returns an id for this call of the step's phase, or the step's id if it is not in a called process. */
-    public static String phaseOf(Assignment assignment) {
-        return assignment.inputs().getOrDefault(CALL, assignment.step());
+    public static String phaseOf(StepContext context) {
+        return context.inputs().getOrDefault(CALL, context.step());
     }
 
     /** Returns the named inputs and the id of the called process instance; empty if the process has no caller. */

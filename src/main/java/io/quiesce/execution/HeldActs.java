@@ -8,7 +8,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,8 +36,8 @@ public final class HeldActs {
     }
 
     /** Starts or polls a change of this piece of work. Call {@link #awaitEarlier} first. */
-    public CommandResult run(Assignment assignment, Target target, String job, Command act) {
-        CommandResult result = assignment.runner().run(target, act);
+    public CommandResult run(StepContext context, Target target, String job, Command act) {
+        CommandResult result = context.runner().run(target, act);
         String sql =
                 """
                 update command set job = :job, held = :held
@@ -46,7 +46,7 @@ public final class HeldActs {
                     select command_id from command
                     where root_id = :root and work_id = :work and node = :node and kind = 'act' and line = :line
                     order by no desc limit 1)""";
-        transcript.write(() -> statement(sql, assignment, target, job)
+        transcript.write(() -> statement(sql, context, target, job)
                 .param("held", !hasEnded(result))
                 .param("line", act.line())
                 .update());
@@ -59,17 +59,17 @@ public final class HeldActs {
      *
      * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
      */
-    public Optional<CommandResult> awaitEarlier(Assignment assignment, Target target, String job, Duration deadline) {
-        return earlierCopy(assignment, target, job, deadline)
-                .map(copy -> run(assignment, target, job, copy.inHostLocale()))
+    public Optional<CommandResult> awaitEarlier(StepContext context, Target target, String job, Duration deadline) {
+        return earlierCopy(context, target, job, deadline)
+                .map(copy -> run(context, target, job, copy.inHostLocale()))
                 .map(result -> result instanceof NotStarted silent
                         ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                         : result);
     }
 
     /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */
-    public boolean earlierHasLine(Assignment assignment, Target target, String job, String line) {
-        return earlierCopy(assignment, target, job, Duration.ofSeconds(1))
+    public boolean earlierHasLine(StepContext context, Target target, String job, String line) {
+        return earlierCopy(context, target, job, Duration.ofSeconds(1))
                 .filter(copy -> copy.line().equals(line))
                 .isPresent();
     }
@@ -79,7 +79,7 @@ public final class HeldActs {
         return result instanceof Exited || (result instanceof ConnectionLost lost && lost.hasEnded());
     }
 
-    private Optional<Command> earlierCopy(Assignment assignment, Target target, String job, Duration deadline) {
+    private Optional<Command> earlierCopy(StepContext context, Target target, String job, Duration deadline) {
         String sql =
                 """
                 select c.command_id, c.line from command c
@@ -89,15 +89,15 @@ public final class HeldActs {
                   and (c.held = true
                     or exists (select 1 from command o where o.command_id = c.command_id and o.work_id = :work))
                 order by c.no desc limit 1""";
-        return statement(sql, assignment, target, job)
+        return statement(sql, context, target, job)
                 .query((row, index) -> Command.act(row.getString("command_id"), row.getString("line"), deadline))
                 .optional();
     }
 
-    private JdbcClient.StatementSpec statement(String sql, Assignment assignment, Target target, String job) {
+    private JdbcClient.StatementSpec statement(String sql, StepContext context, Target target, String job) {
         return jdbc.sql(sql)
-                .param("root", assignment.runId())
-                .param("work", assignment.workId())
+                .param("root", context.runId())
+                .param("work", context.workId())
                 .param("node", target.node())
                 .param("job", Sha256.of(job));
     }

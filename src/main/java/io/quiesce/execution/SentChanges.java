@@ -5,7 +5,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,29 +49,29 @@ public final class SentChanges {
     private record Recorded(boolean isOwn, Instant sentAt, boolean succeeded) {}
 
     /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
-    public Optional<SentChange> latest(Assignment assignment, Target target, Command change) {
-        List<Recorded> recorded = recorded(assignment, target, change);
+    public Optional<SentChange> latest(StepContext context, Target target, Command change) {
+        List<Recorded> recorded = recorded(context, target, change);
         List<Recorded> own = recorded.stream().filter(Recorded::isOwn).toList();
         if (!own.isEmpty()) {
             CommandResult result = own.stream().anyMatch(Recorded::succeeded)
                     ? new Exited(0, Output.EMPTY, Output.EMPTY)
-                    : send(assignment, target, change);
+                    : send(context, target, change);
             return Optional.of(new SentChange(result, true, since(own.get(0).sentAt())));
         }
         Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
-        return held.awaitEarlier(assignment, target, change.id(), change.deadline())
+        return held.awaitEarlier(context, target, change.id(), change.deadline())
                 .map(result -> new SentChange(result, false, since(firstPoll)));
     }
 
     /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
-    public CommandResult send(Assignment assignment, Target target, Command change) {
-        return held.run(assignment, target, change.id(), change);
+    public CommandResult send(StepContext context, Target target, Command change) {
+        return held.run(context, target, change.id(), change);
     }
 
-    private List<Recorded> recorded(Assignment assignment, Target target, Command change) {
+    private List<Recorded> recorded(StepContext context, Target target, Command change) {
         return jdbc.sql(SENT_BY_WORK)
-                .param("root", assignment.runId())
-                .param("work", assignment.workId())
+                .param("root", context.runId())
+                .param("work", context.workId())
                 .param("node", target.node())
                 .param("id", "%." + change.id())
                 .query((row, index) -> new Recorded(

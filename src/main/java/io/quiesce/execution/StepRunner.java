@@ -2,10 +2,11 @@ package io.quiesce.execution;
 
 import io.quiesce.command.CommandRunner;
 import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.transcript.Superseded;
 import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
@@ -31,6 +32,7 @@ final class StepRunner {
     private final BeanFactory beans;
     private final HostLeftovers leftovers;
     private final StepEndings endings;
+    private final StepServices services;
 
     StepRunner(
             WorkRows rows,
@@ -39,7 +41,8 @@ final class StepRunner {
             List<ActGuard> guards,
             BeanFactory beans,
             HostLeftovers leftovers,
-            StepEndings endings) {
+            StepEndings endings,
+            StepServices services) {
         this.rows = rows;
         this.transcript = transcript;
         this.wire = wire;
@@ -47,6 +50,7 @@ final class StepRunner {
         this.beans = beans;
         this.leftovers = leftovers;
         this.endings = endings;
+        this.services = services;
     }
 
     /**
@@ -84,11 +88,11 @@ final class StepRunner {
     }
 
     /** The first guard is the outermost, so it checks first. */
-    private Assignment guarded(WorkItem item, Step step, CommandRunner runner) {
-        Assignment assignment = item.assignment(runner);
+    private StepContext guarded(WorkItem item, Step step, CommandRunner runner) {
+        StepContext context = item.context(runner, services);
         for (int i = guards.size() - 1; i >= 0; i--) {
-            assignment = item.assignment(guards.get(i).guarded(assignment, step));
+            context = item.context(guards.get(i).guarded(context, step), services);
         }
-        return assignment;
+        return context;
     }
 }

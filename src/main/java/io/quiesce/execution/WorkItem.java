@@ -1,7 +1,8 @@
 package io.quiesce.execution;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.transcript.Origin;
 import java.time.Instant;
 import java.util.Map;
@@ -48,7 +49,7 @@ record WorkItem(
         return new Origin(runId, id, step, person);
     }
 
-    Assignment assignment(CommandRunner runner) {
-        return new Assignment(runId, id, step, person, inputs, round, createdAt, runner);
+    StepContext context(CommandRunner runner, StepServices services) {
+        return new StepContext(runId, id, step, person, inputs, round, createdAt, runner, services);
     }
 }

@@ -4,8 +4,8 @@
  * <p>The row is written in Camunda's own transaction. A thread of this package does the work outside of any
  * transaction, and keeps the outcome in the row. Another transaction moves the token.
  *
- * <p>This package may know Camunda, JDBC, {@code transcript} and {@code command}. Steps use only a few types from
- * here, such as {@link io.quiesce.execution.api.Step}, {@link io.quiesce.execution.api.Outcome} and {@link io.quiesce.execution.api.Described}.
+ * <p>This package may know Camunda, JDBC, {@code transcript} and {@code command}. Steps mostly use {@code execution.api}.
+ * That package alone also knows {@code inventory}, {@code lease} and {@code plan}, to offer them in a step's context.
  *
  * <ul>
  *   <li>A step is not a {@code JavaDelegate}. A delegate holds a transaction, a thread and the lock of its job while a

@@ -8,11 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.quiesce.InEngine;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.EngineWithToldSteps;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Hang;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -152,7 +152,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
     @Test
     void anOptimisticLockIsTriedAgainWithoutDoingTheStepAgain() {
         AtomicInteger signals = new AtomicInteger();
-        steps.tell("raced", assignment -> Outcome.done());
+        steps.tell("raced", context -> Outcome.done());
         steps.tellDelegate("raced", execution -> {
             if (signals.incrementAndGet() <= 3) {
                 throw new OptimisticLockingException("somebody else was faster");
@@ -177,7 +177,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
     void parallelStepsThatEndTogetherAllMoveTheirTokens() {
         int branches = 4;
         CyclicBarrier together = new CyclicBarrier(branches);
-        steps.tell("together", assignment -> {
+        steps.tell("together", context -> {
             meet(together);
             return Outcome.done();
         });
@@ -206,7 +206,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void remembersRunsAsLongAsTheyGoOnAndNoLonger() {
-        steps.tell("remembered", assignment -> Outcome.done());
+        steps.tell("remembered", context -> Outcome.done());
         BpmnModelInstance diagram = Diagrams.stepThenTask("remembered");
         String waits = runs.start(diagram, "remembered");
         String isCleanedUpAfter = runs.start(diagram, "remembered");
@@ -262,7 +262,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void anInputOfTheTaskReachesTheStepBeforeAVariableOfItsName() {
-        steps.tell("inputs", assignment -> Outcome.done());
+        steps.tell("inputs", context -> Outcome.done());
 
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("inputs").startEvent(), "Task_Step")
@@ -274,27 +274,27 @@ class StepsInFlightIT extends EngineWithToldSteps {
                 Map.of("group", "extras", "drainLimit", "PT5M"));
 
         runs.awaitOver(run);
-        assertThat(steps.asked("inputs")).singleElement().satisfies(assignment -> {
-            assertThat(assignment.input("group")).isEqualTo("masters");
-            assertThat(assignment.input("limit")).isEqualTo("PT5M");
+        assertThat(steps.asked("inputs")).singleElement().satisfies(context -> {
+            assertThat(context.input("group")).isEqualTo("masters");
+            assertThat(context.input("limit")).isEqualTo("PT5M");
         });
     }
 
     @Test
     void aStepThatLooksAgainIsPutOffAndKeepsItsIdentity() {
-        String run = start(
-                "again", assignment -> assignment.round() < 2 ? Outcome.again(Duration.ofMillis(100)) : Outcome.done());
+        String run =
+                start("again", context -> context.round() < 2 ? Outcome.again(Duration.ofMillis(100)) : Outcome.done());
 
         runs.awaitOver(run);
-        assertThat(steps.asked("again")).extracting(Assignment::round).containsExactly(0, 1, 2);
+        assertThat(steps.asked("again")).extracting(StepContext::round).containsExactly(0, 1, 2);
         assertThat(steps.asked("again"))
-                .extracting(Assignment::since)
+                .extracting(StepContext::since)
                 .containsOnly(steps.asked("again").get(0).since());
     }
 
     @Test
     void aDisturbedStepIsDoneAgainAFewTimesAndThenFails() {
-        steps.tell("disturbed", assignment -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut.")));
+        steps.tell("disturbed", context -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut.")));
 
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("disturbed").startEvent(), "Task_Step")
@@ -308,12 +308,12 @@ class StepsInFlightIT extends EngineWithToldSteps {
                 "disturbed");
 
         runs.awaitTask(run, "Task_ResolveFailure");
-        assertThat(steps.asked("disturbed")).extracting(Assignment::round).containsExactly(0, 1, 2);
+        assertThat(steps.asked("disturbed")).extracting(StepContext::round).containsExactly(0, 1, 2);
     }
 
     @Test
     void aStepThatWasDisturbedOnceInALongWhileIsNotGivenUp() {
-        String run = start("patient", assignment -> switch (assignment.round()) {
+        String run = start("patient", context -> switch (context.round()) {
             case 0, 1, 3, 4, 6 -> Outcome.again(Duration.ofMillis(20));
             case 2, 5 -> Outcome.disturbed(Failure.of(NO_ANSWER, "s", "The line was cut."));
             default -> Outcome.done();
@@ -325,8 +325,8 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void troubleOfTheDatabaseNeverGivesAStepUp() {
-        String run = start("no database", assignment -> {
-            if (assignment.round() < 5) {
+        String run = start("no database", context -> {
+            if (context.round() < 5) {
                 throw new DataAccessResourceFailureException("away", new SQLException("reset", "08006"));
             }
             return Outcome.done();
@@ -338,7 +338,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
 
     @Test
     void aStepKnowsWhoStartedTheRun() {
-        steps.tell("who", assignment -> Outcome.done());
+        steps.tell("who", context -> Outcome.done());
 
         runs.deploy(Diagrams.oneStep());
         identity.setAuthentication("olga", List.of("administrator"));
@@ -351,7 +351,7 @@ class StepsInFlightIT extends EngineWithToldSteps {
         }
 
         runs.awaitOver(run);
-        assertThat(steps.asked("who")).extracting(Assignment::person).containsExactly("olga");
+        assertThat(steps.asked("who")).extracting(StepContext::person).containsExactly("olga");
     }
 
     @Test

@@ -95,7 +95,7 @@ class GaugesIT {
     void aScrapeTellsWhatIsGoingOnByTheNamesInTheManual() throws Exception {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell("watched, at work", hang);
-        steps.tell("watched, breaks", assignment -> {
+        steps.tell("watched, breaks", context -> {
             throw new IllegalStateException("nobody thought of this");
         });
         String draining = runs.start(Diagrams.oneStep(), "watched, at work");

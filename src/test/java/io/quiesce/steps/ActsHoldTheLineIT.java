@@ -13,9 +13,10 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.FailureAssert;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.lease.Lease;
@@ -64,6 +65,9 @@ class ActsHoldTheLineIT {
     Plans plans;
 
     @Autowired
+    StepServices services;
+
+    @Autowired
     Runs runs;
 
     @Autowired
@@ -107,14 +111,14 @@ class ActsHoldTheLineIT {
         leases.release(run);
 
         assertThat(destructive()).allSatisfy(bean -> {
-            assertThatThrownBy(() -> steps.get(bean).run(assignment(bean))).isInstanceOf(RuntimeException.class);
+            assertThatThrownBy(() -> steps.get(bean).run(context(bean))).isInstanceOf(RuntimeException.class);
             assertThat(acts).isEmpty();
         });
     }
 
     @Test
     void noVolumeIsRestartedUnlessAPersonHasJustChosenIt() {
-        assertThatRefusal(() -> steps.get("restartVolumes").run(assignment("restartVolumes")))
+        assertThatRefusal(() -> steps.get("restartVolumes").run(context("restartVolumes")))
                 .hasReason(NOT_CONFIRMED)
                 .mentions("restart-volumes");
         assertThat(acts).isEmpty();
@@ -130,7 +134,7 @@ class ActsHoldTheLineIT {
 
     private void refuses(String bean) {
         acts.clear();
-        FailureAssert refusal = assertThatRefusal(() -> steps.get(bean).run(assignment(bean)));
+        FailureAssert refusal = assertThatRefusal(() -> steps.get(bean).run(context(bean)));
         assertThat(acts).isEmpty();
         if (FORCED.containsKey(bean)) {
             refusal.hasReason(NOT_CONFIRMED).mentions(FORCED.get(bean));
@@ -139,9 +143,9 @@ class ActsHoldTheLineIT {
         }
     }
 
-    private Assignment assignment(String bean) {
+    private StepContext context(String bean) {
         Map<String, String> inputs = Map.of("group", "masters", "position", "0");
-        return new Assignment(run, "work", bean, "olga", inputs, 0, Instant.now(), new Host());
+        return new StepContext(run, "work", bean, "olga", inputs, 0, Instant.now(), new Host(), services);
     }
 
     /** Lets every command succeed, and records the acts. */

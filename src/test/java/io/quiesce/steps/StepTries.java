@@ -7,7 +7,8 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.execution.HeldActs;
 import io.quiesce.execution.SentChanges;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
@@ -52,8 +53,8 @@ public final class StepTries {
     }
 
     /** A round of the try with this name, for all nodes. */
-    public Assignment assignment(String attempt) {
+    public StepContext context(String attempt, StepServices services) {
         CommandRunner runner = transcript.runner(hosts, new Origin(runId, attempt, "Task_Step", "olga"), () -> true);
-        return new Assignment(runId, attempt, "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
+        return new StepContext(runId, attempt, "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner, services);
     }
 }

@@ -6,8 +6,8 @@ import io.quiesce.command.CommandRunner;
 public interface ActGuard {
 
     /**
-     * Wraps the runner of the assignment, so that it sends a change only after the check has passed. The wrapper may
+     * Wraps the runner of the context, so that it sends a change only after the check has passed. The wrapper may
      * throw {@link StepRefused}. It serves one round of the step.
      */
-    CommandRunner guarded(Assignment assignment, Step step);
+    CommandRunner guarded(StepContext context, Step step);
 }

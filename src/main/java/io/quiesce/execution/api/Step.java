@@ -3,10 +3,10 @@ package io.quiesce.execution.api;
 import org.springframework.util.StringUtils;
 
 /**
- * The work of a service task: turns an assignment into an outcome. A diagram refers to a step by its bean name, as
+ * The work of a service task: turns a context into an outcome. A diagram refers to a step by its bean name, as
  * {@code camunda:delegateExpression="${name}"}.
  *
- * <p>After a crash a step may run again with the same assignment, so it must probe before it acts. It holds no
+ * <p>After a crash a step may run again for the same piece of work, so it must probe before it acts. It holds no
  * transaction, and may be interrupted when its run is aborted.
  */
 @FunctionalInterface
@@ -17,7 +17,7 @@ public interface Step {
      *
      * @throws RuntimeException if the step itself is broken; a host's failure is returned, never thrown
      */
-    Outcome run(Assignment assignment);
+    Outcome run(StepContext context);
 
     default String name() {
         return nameOf(getClass());

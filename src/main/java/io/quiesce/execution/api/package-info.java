@@ -1,4 +1,4 @@
-/** What a step sees of the engine: its interface, its assignment, its outcome and its description. */
+/** What a step sees of the engine: its interface, its context, its outcome and its description. */
 @NullMarked
 package io.quiesce.execution.api;
 

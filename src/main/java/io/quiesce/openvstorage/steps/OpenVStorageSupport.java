@@ -2,8 +2,8 @@ package io.quiesce.openvstorage.steps;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
@@ -76,13 +76,13 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
-        return gate.getObject().owed(assignment, going);
+    public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+        return gate.getObject().owed(context, going);
     }
 
     @Override
-    public StackRemains cleanUp(Assignment assignment) {
-        return leftOnVolumes.getObject().remove(assignment);
+    public StackRemains cleanUp(StepContext context) {
+        return leftOnVolumes.getObject().remove(context);
     }
 
     @Override
@@ -91,7 +91,7 @@ public final class OpenVStorageSupport implements StackSupport {
     }
 
     @Override
-    public List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
-        return owed.getObject().machinesOff(assignment, nodes);
+    public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
+        return owed.getObject().machinesOff(context, nodes);
     }
 }

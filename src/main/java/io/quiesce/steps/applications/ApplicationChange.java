@@ -17,8 +17,8 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.SentChange;
 import io.quiesce.execution.SentChanges;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.FailureReason;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import java.util.Optional;
  * @param defaultTimeout applies if the inventory gives the application no timeout
  */
 public record ApplicationChange(
-        Verb verb, Application application, Duration defaultTimeout, Assignment assignment, SentChanges changes) {
+        Verb verb, Application application, Duration defaultTimeout, StepContext context, SentChanges changes) {
 
     /** What is done to the application. */
     public enum Verb {
@@ -77,12 +77,12 @@ public record ApplicationChange(
 
     /** Starts no change. */
     public Progress check(Target target) {
-        return judge(target, changes.latest(assignment, target, command()));
+        return judge(target, changes.latest(context, target, command()));
     }
 
     /** Starts the change on a node where it is {@link State#DUE}. */
     public Progress send(Target target) {
-        CommandResult result = changes.send(assignment, target, command());
+        CommandResult result = changes.send(context, target, command());
         if (result instanceof NotStarted) {
             return new Progress(State.UNANSWERED, NOT_SENT, Reading.endingText(result));
         }
@@ -97,7 +97,7 @@ public record ApplicationChange(
         if (sent.isPresent() && sent.get().mayStillRun()) {
             return pending(sent.get(), TIMED_OUT, notEnded(sent.get()));
         }
-        Reading<Boolean> runs = new Applications(assignment.runner()).runs(target, application);
+        Reading<Boolean> runs = new Applications(context.runner()).runs(target, application);
         if (runs instanceof Reading.NotRead<Boolean> unread) {
             return new Progress(State.UNANSWERED, NO_ANSWER, unread.why());
         }

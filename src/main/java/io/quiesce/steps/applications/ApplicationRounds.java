@@ -1,10 +1,9 @@
 package io.quiesce.steps.applications;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.SentChanges;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.Progress;
 import io.quiesce.steps.applications.ApplicationChange.State;
@@ -12,9 +11,7 @@ import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +28,10 @@ final class ApplicationRounds {
 
     private final SentChanges changes;
     private final DrainSettings settings;
-    private final FanOut fanOut;
-    private final Clock clock;
 
-    ApplicationRounds(SentChanges changes, DrainSettings settings, FanOut fanOut, Clock clock) {
+    ApplicationRounds(SentChanges changes, DrainSettings settings) {
         this.changes = changes;
         this.settings = settings;
-        this.fanOut = fanOut;
-        this.clock = clock;
     }
 
     /** The progress on each node after one round. */
@@ -72,18 +65,19 @@ final class ApplicationRounds {
 
     /** @param beforeSending is told, on the caller's thread, the nodes that are about to get the command */
     Round next(
-            Assignment assignment,
+            StepContext context,
             Verb verb,
             Application application,
             List<Target> targets,
             Consumer<List<Target>> beforeSending) {
-        ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), assignment, changes);
-        Duration pause = Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), MIN_PAUSE, MAX_PAUSE);
-        Map<Target, Progress> nodes = new TreeMap<>(targets.isEmpty() ? Map.of() : fanOut.over(targets, change::check));
+        ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), context, changes);
+        Duration pause = Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE);
+        Map<Target, Progress> nodes =
+                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, change::check));
         List<Target> due = new Round(nodes, pause).where(State.DUE);
         if (!due.isEmpty()) {
             beforeSending.accept(due);
-            nodes.putAll(fanOut.over(due, change::send));
+            nodes.putAll(context.fanOut().over(due, change::send));
         }
         return new Round(nodes, pause);
     }

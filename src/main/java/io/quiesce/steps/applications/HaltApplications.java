@@ -1,15 +1,16 @@
 package io.quiesce.steps.applications;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.HaltedApplication;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.List;
@@ -48,24 +49,24 @@ public final class HaltApplications implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        plans.of(assignment.runId()); // throws unless the plan is approved
-        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.HALT_APPLICATIONS));
-        for (Application application : nodes.scope(assignment.runId()).remainingApplications()) {
+    public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
+        List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
+        for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = rounds.next(
-                            assignment, Verb.HALT, application, chosen, due -> recordHalt(assignment, application, due))
+                            context, Verb.HALT, application, chosen, due -> recordHalt(context, application, due))
                     .outcome(name(), SKIPPING);
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
         }
         return Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
     }
 
-    private void recordHalt(Assignment assignment, Application application, List<Target> targets) {
-        plans.require(assignment, SharedSteps.HALT_APPLICATIONS);
+    private void recordHalt(StepContext context, Application application, List<Target> targets) {
+        plans.require(context, SharedSteps.HALT_APPLICATIONS);
         targets.forEach(
-                target -> records.halted(assignment.runId(), new HaltedApplication(target.node(), application.name())));
+                target -> records.halted(context.runId(), new HaltedApplication(target.node(), application.name())));
     }
 }

@@ -1,16 +1,17 @@
 package io.quiesce.steps.applications;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.HaltedApplication;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
@@ -50,36 +51,35 @@ public final class StartApplications implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String cluster = plans.of(assignment.runId()).cluster();
-        List<Target> chosen = nodes.withoutSkipped(assignment, Set.of(SharedSteps.START_APPLICATIONS));
+    public Outcome run(StepContext context) {
+        String cluster = plans.of(context.runId()).cluster();
+        List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS));
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
-        List<Application> order =
-                new ArrayList<>(nodes.scope(assignment.runId()).remainingApplications());
+        List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
             List<Target> ran = chosen.stream()
                     .filter(target -> application.mayRunOn(target.node()))
                     .filter(target -> halted.contains(new HaltedApplication(target.node(), application.name())))
                     .toList();
-            Optional<Outcome> unfinished = start(assignment, application, ran);
+            Optional<Outcome> unfinished = start(context, application, ran);
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
         }
         return Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
     }
 
-    private Optional<Outcome> start(Assignment assignment, Application application, List<Target> targets) {
+    private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {
         ApplicationRounds.Round round = rounds.next(
-                assignment,
+                context,
                 Verb.START,
                 application,
                 targets,
-                due -> plans.require(assignment, SharedSteps.START_APPLICATIONS));
+                due -> plans.require(context, SharedSteps.START_APPLICATIONS));
         records.started(
-                assignment.runId(),
+                context.runId(),
                 round.where(State.DONE).stream()
                         .map(target -> new HaltedApplication(target.node(), application.name()))
                         .toList());

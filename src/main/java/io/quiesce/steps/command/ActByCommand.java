@@ -1,11 +1,11 @@
 package io.quiesce.steps.command;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.SharedSteps;
@@ -78,10 +78,10 @@ public final class ActByCommand implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Map<String, String> given = new TreeMap<>(assignment.inputs());
+    public Outcome run(StepContext context) {
+        Map<String, String> given = new TreeMap<>(context.inputs());
         given.keySet().retainAll(OF_CALL);
         given.put("acts", "yes");
-        return command.run(assignment.with(given), SharedSteps.ACT_BY_COMMAND);
+        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND);
     }
 }

@@ -4,7 +4,7 @@ import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
@@ -30,18 +30,16 @@ final class CommandOrderReader {
      * @param values the values of the placeholders, by name
      * @throws StepRefused if an input is missing or invalid; nothing is sent then
      */
-    static CommandOrder read(Assignment assignment, RunScope scope, Map<String, List<String>> values) {
-        boolean acts = isFirstOf(assignment.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
-        List<Target> targets = targets(assignment.inputs().getOrDefault("nodes", ""), scope);
-        String line = line(assignment.inputs().getOrDefault("command", ""));
-        Duration within = within(assignment.inputs().getOrDefault("within", "PT1M"), acts);
-        Set<Integer> exitCodes = exitCodes(assignment.inputs().getOrDefault("exitCodes", "0"));
-        boolean raises =
-                isFirstOf(assignment.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note");
-        CommandPace pace = pace(assignment, scope);
-        String how =
-                matching("answer", assignment.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
-        Optional<String> keepAs = unlessBlank(assignment.inputs().get("keepAs")).map(String::strip);
+    static CommandOrder read(StepContext context, RunScope scope, Map<String, List<String>> values) {
+        boolean acts = isFirstOf(context.inputs().getOrDefault("acts", "no"), "acts", "yes", "no");
+        List<Target> targets = targets(context.inputs().getOrDefault("nodes", ""), scope);
+        String line = line(context.inputs().getOrDefault("command", ""));
+        Duration within = within(context.inputs().getOrDefault("within", "PT1M"), acts);
+        Set<Integer> exitCodes = exitCodes(context.inputs().getOrDefault("exitCodes", "0"));
+        boolean raises = isFirstOf(context.inputs().getOrDefault("onFailure", "raise"), "onFailure", "raise", "note");
+        CommandPace pace = pace(context, scope);
+        String how = matching("answer", context.inputs().getOrDefault("answer", AnswerForm.TEXT), AnswerForm.PATTERN);
+        Optional<String> keepAs = unlessBlank(context.inputs().get("keepAs")).map(String::strip);
         ExpectedResult expected = new ExpectedResult(exitCodes, raises, new AnswerForm(how), keepAs);
         CommandOrder order = new CommandOrder(targets, line, values, within, acts, pace, expected);
         // a line that cannot be filled in is refused before the first node gets its command
@@ -52,12 +50,12 @@ final class CommandOrderReader {
         return order;
     }
 
-    private static CommandPace pace(Assignment assignment, RunScope scope) {
-        String askOn = assignment.inputs().getOrDefault("askOn", "");
+    private static CommandPace pace(StepContext context, RunScope scope) {
+        String askOn = context.inputs().getOrDefault("askOn", "");
         return new CommandPace(
-                matching("atOnce", assignment.inputs().getOrDefault("atOnce", CommandPace.ALL), CommandPace.PATTERN),
-                unlessBlank(assignment.inputs().get("before")).map(CommandOrderReader::line),
-                unlessBlank(assignment.inputs().get("after")).map(CommandOrderReader::line),
+                matching("atOnce", context.inputs().getOrDefault("atOnce", CommandPace.ALL), CommandPace.PATTERN),
+                unlessBlank(context.inputs().get("before")).map(CommandOrderReader::line),
+                unlessBlank(context.inputs().get("after")).map(CommandOrderReader::line),
                 askOn.isBlank() ? List.of() : targets(askOn, scope));
     }
 

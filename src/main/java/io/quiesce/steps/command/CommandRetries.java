@@ -7,16 +7,14 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.HeldActs;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.FailedTry;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Decision;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,43 +41,37 @@ final class CommandRetries {
     private final RunValues values;
     private final HeldActs held;
     private final Decisions decisions;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    CommandRetries(RunValues values, HeldActs held, Decisions decisions, Transcript transcript, Clock clock) {
+    CommandRetries(RunValues values, HeldActs held, Decisions decisions) {
         this.values = values;
         this.held = held;
         this.decisions = decisions;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     /** Returns the progress of this piece of work. A retry begins where the failed try ended. */
-    CommandProgress progress(Assignment assignment, CommandOrder order, CommandChecks checks) {
-        return values.progress(assignment)
-                .or(() -> values.failedTry(assignment.runId(), key(assignment, order))
-                        .flatMap(failed -> resume(assignment, order, checks, failed)))
-                .orElse(CommandProgress.from(assignment.since()));
+    CommandProgress progress(StepContext context, CommandOrder order, CommandChecks checks) {
+        return values.progress(context)
+                .or(() -> values.failedTry(context.runId(), key(context, order))
+                        .flatMap(failed -> resume(context, order, checks, failed)))
+                .orElse(CommandProgress.from(context.since()));
     }
 
     private Optional<CommandProgress> resume(
-            Assignment assignment, CommandOrder order, CommandChecks checks, FailedTry failed) {
-        Optional<Decision> decision = decisions.latest(assignment.runId(), failed::isAnsweredBy);
+            StepContext context, CommandOrder order, CommandChecks checks, FailedTry failed) {
+        Optional<Decision> decision = decisions.latest(context.runId(), failed::isAnsweredBy);
         if (decision.filter(made -> made.is(Decision.SKIP)).isPresent()) {
             return Optional.empty();
         }
         CommandProgress progress = decision.filter(made -> made.is(WAIT)).isPresent()
-                ? failed.progress().retried(assignment.since(), List.of(), failed.nodes())
-                : failed.progress().retried(assignment.since(), withoutEffect(order, checks, failed), List.of());
-        values.keep(assignment, progress);
+                ? failed.progress().retried(context.since(), List.of(), failed.nodes())
+                : failed.progress().retried(context.since(), withoutEffect(order, checks, failed), List.of());
+        values.keep(context, progress);
         List<String> finished = Stream.concat(progress.done().stream(), progress.exited().keySet().stream())
                 .sorted()
                 .toList();
         if (!finished.isEmpty()) {
-            transcript.note(
-                    assignment.runId(),
-                    "'%s' is not sent again to %s, where it has finished."
-                            .formatted(order.line(), Naming.all(finished)));
+            context.note("'%s' is not sent again to %s, where it has finished."
+                    .formatted(order.line(), Naming.all(finished)));
         }
         return Optional.of(progress);
     }
@@ -98,15 +90,15 @@ final class CommandRetries {
 
     /** Returns the result that an earlier try supplies for the node; empty if the command is to be sent there. */
     Optional<CommandResult> earlierResult(
-            Assignment assignment, CommandOrder order, CommandProgress progress, Target target) {
-        Optional<CommandResult> earlier = held.awaitEarlier(assignment, target, order.line(), POLL);
+            StepContext context, CommandOrder order, CommandProgress progress, Target target) {
+        Optional<CommandResult> earlier = held.awaitEarlier(context, target, order.line(), POLL);
         if (earlier.filter(result -> !HeldActs.hasEnded(result)).isPresent()) {
             return earlier;
         }
         // a copy with other values, which somebody skipped, is waited for but has not done this command's work
         if (progress.isRetry()
                 && earlier.filter(order::isExpected).isPresent()
-                && held.earlierHasLine(assignment, target, order.line(), order.filled(order.line(), target))) {
+                && held.earlierHasLine(context, target, order.line(), order.filled(order.line(), target))) {
             return earlier;
         }
         if (!progress.onlyAwaited().contains(target.node())) {
@@ -119,24 +111,24 @@ final class CommandRetries {
     }
 
     /** Starts or polls the change, so that a later try can find it. */
-    CommandResult send(Assignment assignment, CommandOrder order, Target target, Duration waited) {
-        return held.run(assignment, target, order.line(), order.command(target, waited));
+    CommandResult send(StepContext context, CommandOrder order, Target target, Duration waited) {
+        return held.run(context, target, order.line(), order.command(target, waited));
     }
 
     /** Stores a failed try for the next one, or forgets the last failure once the command is over. */
-    void ended(Assignment assignment, CommandOrder order, CommandProgress progress, Optional<Failure> failure) {
-        Instant now = Instant.now(clock).truncatedTo(ChronoUnit.MILLIS);
+    void ended(StepContext context, CommandOrder order, CommandProgress progress, Optional<Failure> failure) {
+        Instant now = context.now().truncatedTo(ChronoUnit.MILLIS);
         values.keepFailedTry(
-                assignment.runId(),
-                key(assignment, order),
+                context.runId(),
+                key(context, order),
                 failure.map(failed -> new FailedTry(now, failed.objects(), progress)));
     }
 
     /** All calls of a phase share its task, so the nodes and the lines that they get belong to the key. */
-    private static String key(Assignment assignment, CommandOrder order) {
+    private static String key(StepContext context, CommandOrder order) {
         List<String> lines = order.targets().stream()
                 .map(target -> target.node() + " " + order.filled(order.line(), target))
                 .toList();
-        return Sha256.of(assignment.step() + "\n" + String.join("\n", lines));
+        return Sha256.of(context.step() + "\n" + String.join("\n", lines));
     }
 }

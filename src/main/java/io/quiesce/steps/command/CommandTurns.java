@@ -9,20 +9,16 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Output;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.command.CommandChecks.FailedCheck;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.CommandProgress;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -44,16 +40,10 @@ final class CommandTurns {
 
     private final RunValues values;
     private final CommandRetries retries;
-    private final FanOut fanOut;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    CommandTurns(RunValues values, CommandRetries retries, FanOut fanOut, Transcript transcript, Clock clock) {
+    CommandTurns(RunValues values, CommandRetries retries) {
         this.values = values;
         this.retries = retries;
-        this.fanOut = fanOut;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     /**
@@ -78,11 +68,11 @@ final class CommandTurns {
         }
     }
 
-    Round next(Assignment assignment, CommandOrder order) {
-        CurrentTurn turn = new CurrentTurn(assignment, order);
+    Round next(StepContext context, CommandOrder order) {
+        CurrentTurn turn = new CurrentTurn(context, order);
         Round round = turn.take();
         if (order.acts() && round.again().isEmpty()) {
-            retries.ended(assignment, order, turn.progress, round.failure());
+            retries.ended(context, order, turn.progress, round.failure());
         }
         return round;
     }
@@ -90,16 +80,16 @@ final class CommandTurns {
     /** One round of work on the nodes whose turn it is. */
     private final class CurrentTurn {
 
-        private final Assignment assignment;
+        private final StepContext context;
         private final CommandOrder order;
         private final CommandChecks checks;
         private CommandProgress progress;
 
-        CurrentTurn(Assignment assignment, CommandOrder order) {
-            this.assignment = assignment;
+        CurrentTurn(StepContext context, CommandOrder order) {
+            this.context = context;
             this.order = order;
-            this.checks = new CommandChecks(order, assignment.runner(), fanOut);
-            this.progress = retries.progress(assignment, order, checks);
+            this.checks = new CommandChecks(order, context.runner(), context.fanOut());
+            this.progress = retries.progress(context, order, checks);
         }
 
         Round take() {
@@ -112,7 +102,7 @@ final class CommandTurns {
             List<Target> open = pace.isAny() && !known.isEmpty() ? List.of() : without(turn, names(known.keySet()));
             Map<Target, FailedCheck> refused = checks.before(without(open, progress.begun()));
             List<Target> allowed = without(open, names(refused.keySet()));
-            Duration waited = Duration.between(progress.since(), Instant.now(clock));
+            Duration waited = Duration.between(progress.since(), context.now());
             boolean maySend = refused.isEmpty() || (pace.isAny() && !allowed.isEmpty());
             return maySend ? sendAndJudge(allowed, known, waited) : heldBack(refused, waited);
         }
@@ -123,7 +113,7 @@ final class CommandTurns {
             List<Target> unfinished = without(turn, progress.exited().keySet());
             over(
                             without(unfinished, progress.begun()),
-                            target -> retries.earlierResult(assignment, order, progress, target))
+                            target -> retries.earlierResult(context, order, progress, target))
                     .forEach((target, earlier) -> earlier.ifPresent(result -> known.put(target, result)));
             keepExits(known);
             Exited asExpected = new Exited(Collections.min(order.expected().exitCodes()), Output.EMPTY, Output.EMPTY);
@@ -140,7 +130,7 @@ final class CommandTurns {
 
         private void keep(CommandProgress changed) {
             if (!changed.equals(progress)) {
-                values.keep(assignment, changed);
+                values.keep(context, changed);
                 progress = changed;
             }
         }
@@ -214,14 +204,13 @@ final class CommandTurns {
         }
 
         private void note(String what, Map<Target, String> why) {
-            why.forEach((target, text) -> transcript.note(
-                    assignment.runId(),
+            why.forEach((target, text) -> context.note(
                     "%s: '%s' %s, and the run goes on: %s".formatted(target.node(), order.line(), what, text)));
         }
 
         /** Ends the turn of these nodes and moves on to the next turn, if there is one. */
         private Round endTurn(Collection<Target> nodes, Map<String, List<String>> answers) {
-            CommandProgress after = progress.ended(Instant.now(clock), names(nodes), answers);
+            CommandProgress after = progress.ended(context.now(), names(nodes), answers);
             if (order.pace().turn(order.targets(), after).isEmpty()) {
                 return Round.over(after);
             }
@@ -245,7 +234,7 @@ final class CommandTurns {
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
             return order.acts()
                     ? sendChange(targets, waited)
-                    : over(targets, target -> assignment.runner().run(target, order.command(target, waited)));
+                    : over(targets, target -> context.runner().run(target, order.command(target, waited)));
         }
 
         /** Records a change as begun before sending it, because the engine may be killed at any moment. */
@@ -254,8 +243,7 @@ final class CommandTurns {
             List<String> begun = new ArrayList<>(earlier);
             begun.addAll(names(without(targets, earlier)));
             keep(progress.withBegun(begun));
-            Map<Target, CommandResult> results =
-                    over(targets, target -> retries.send(assignment, order, target, waited));
+            Map<Target, CommandResult> results = over(targets, target -> retries.send(context, order, target, waited));
             // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round
             results.replaceAll(
                     (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
@@ -267,10 +255,10 @@ final class CommandTurns {
             keep(progress.withBegun(begun));
             return results;
         }
-    }
 
-    private <T> Map<Target, T> over(List<Target> targets, Function<Target, T> work) {
-        return targets.isEmpty() ? new LinkedHashMap<>() : fanOut.over(targets, work);
+        private <T> Map<Target, T> over(List<Target> targets, Function<Target, T> work) {
+            return targets.isEmpty() ? new LinkedHashMap<>() : context.fanOut().over(targets, work);
+        }
     }
 
     private static List<String> names(Collection<Target> targets) {

@@ -3,11 +3,10 @@ package io.quiesce.steps.command;
 import static io.quiesce.steps.support.StepFailureReason.ANSWERS_DIFFER;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.plan.AnyPlan;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.HashSet;
@@ -22,54 +21,52 @@ import org.springframework.stereotype.Component;
 @Component
 final class DrawnCommand {
 
-    private final ChosenNodes nodes;
     private final RunValues values;
     private final CommandTurns turns;
     private final AnyPlan plans;
 
-    DrawnCommand(ChosenNodes nodes, RunValues values, CommandTurns turns, AnyPlan plans) {
-        this.nodes = nodes;
+    DrawnCommand(RunValues values, CommandTurns turns, AnyPlan plans) {
         this.values = values;
         this.turns = turns;
         this.plans = plans;
     }
 
     /** @param bean the bean name of the step in the diagram */
-    Outcome run(Assignment assignment, String bean) {
-        RunScope scope = nodes.scope(assignment.runId());
+    Outcome run(StepContext context, String bean) {
+        RunScope scope = RunScope.of(context);
         CommandOrder order =
-                CommandOrderReader.read(assignment, scope, values.of(scope)).without(scope.leaveOut());
+                CommandOrderReader.read(context, scope, values.of(scope)).without(scope.leaveOut());
         if (order.targets().isEmpty()) {
-            return keepAnswer(assignment, order, List.of());
+            return keepAnswer(context, order, List.of());
         }
         if (order.acts()) {
-            plans.require(assignment, bean);
+            plans.require(context, bean);
         }
-        CommandTurns.Round round = turns.next(assignment, order);
+        CommandTurns.Round round = turns.next(context, order);
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());
         }
         if (round.failure().isPresent()) {
-            return failed(assignment, order, round.failure().get());
+            return failed(context, order, round.failure().get());
         }
         Set<List<String>> different = new HashSet<>(round.answers().values());
         if (different.size() > 1) {
-            return failed(assignment, order, disagreement(order, round.answers()));
+            return failed(context, order, disagreement(order, round.answers()));
         }
-        return keepAnswer(assignment, order, different.stream().findFirst().orElse(List.of()));
+        return keepAnswer(context, order, different.stream().findFirst().orElse(List.of()));
     }
 
-    private Outcome failed(Assignment assignment, CommandOrder order, Failure failure) {
-        return Outcome.failed(failure, keepAnswer(assignment, order, List.of()));
+    private Outcome failed(StepContext context, CommandOrder order, Failure failure) {
+        return Outcome.failed(failure, keepAnswer(context, order, List.of()));
     }
 
     /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
-    private Outcome.Done keepAnswer(Assignment assignment, CommandOrder order, List<String> answer) {
+    private Outcome.Done keepAnswer(StepContext context, CommandOrder order, List<String> answer) {
         Optional<String> name = order.expected().keepAs();
         if (name.isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
-        values.keep(assignment.runId(), name.get(), answer);
+        values.keep(context.runId(), name.get(), answer);
         return new Outcome.Done(Map.of(name.get(), String.join(" ", answer)), Map.of());
     }
 

@@ -1,11 +1,11 @@
 package io.quiesce.steps.command;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.SharedSteps;
@@ -149,7 +149,7 @@ public final class RunCommand implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        return command.run(assignment, SharedSteps.RUN_COMMAND);
+    public Outcome run(StepContext context) {
+        return command.run(context, SharedSteps.RUN_COMMAND);
     }
 }

@@ -8,12 +8,10 @@ import static io.quiesce.steps.support.StepFailureReason.UNREADABLE_ANSWER;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.FilledLine;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.GivenByCall;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
@@ -21,6 +19,7 @@ import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
@@ -30,7 +29,6 @@ import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.transcript.Transcript;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -134,33 +132,29 @@ final class SampleCommand implements Step {
     private final ChosenNodes nodes;
     private final RunValues values;
     private final Drains drains;
-    private final FanOut fanOut;
-    private final Transcript transcript;
 
-    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains, FanOut fanOut, Transcript transcript) {
+    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains) {
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
-        this.fanOut = fanOut;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RunScope scope = nodes.scope(assignment.runId());
-        List<Target> targets = nodes.of(assignment, scope);
-        String line = assignment.input("command");
+    public Outcome run(StepContext context) {
+        RunScope scope = RunScope.of(context);
+        List<Target> targets = nodes.of(context, scope);
+        String line = context.input("command");
         Map<String, List<String>> placeholders = values.of(scope);
         Function<Target, CommandResult> ask =
-                target -> assignment.runner().run(target, command(line, target, placeholders));
+                target -> context.runner().run(target, command(line, target, placeholders));
         CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
             throw refusal(line, fault);
         });
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
         targets.forEach(target -> command(line, target, placeholders));
-        Poll poll = new Poll(assignment);
+        Poll poll = new Poll(context);
         if (poll.asksEvery() && !targets.isEmpty()) {
-            fanOut.over(targets, ask).forEach(poll::add);
+            context.fanOut().over(targets, ask).forEach(poll::add);
         } else {
             for (int i = 0; i < targets.size() && poll.left.isEmpty(); i++) {
                 poll.add(targets.get(i), ask.apply(targets.get(i)));
@@ -188,18 +182,18 @@ final class SampleCommand implements Step {
     /** The answers of one sample. A call without {@code ask} or {@code errorOutput} is from a released diagram. */
     private final class Poll {
 
-        private final Assignment assignment;
+        private final StepContext context;
         private final Map<Target, OutstandingWork> left = new TreeMap<>();
         private final Map<Target, String> silent = new TreeMap<>();
         private final Map<Target, String> withErrorOutput = new TreeMap<>();
 
-        Poll(Assignment assignment) {
-            this.assignment = assignment;
+        Poll(StepContext context) {
+            this.context = context;
         }
 
         boolean asksEvery() {
-            return assignment.inputs().containsKey("ask")
-                    && !"first".equals(assignment.inputs().get("ask"));
+            return context.inputs().containsKey("ask")
+                    && !"first".equals(context.inputs().get("ask"));
         }
 
         void add(Target target, CommandResult result) {
@@ -211,7 +205,7 @@ final class SampleCommand implements Step {
             left.put(target, work.get());
             Exited exited = (Exited) result;
             if (!exited.err().text().isBlank()
-                    && !HARMLESS.equals(assignment.inputs().get("errorOutput"))) {
+                    && !HARMLESS.equals(context.inputs().get("errorOutput"))) {
                 withErrorOutput.put(
                         target,
                         "it says that nothing is left, but printed the error '%s'".formatted(Reading.lastLine(exited)));
@@ -220,7 +214,7 @@ final class SampleCommand implements Step {
 
         private Optional<OutstandingWork> read(Target target, Exited exited) {
             try {
-                return OutstandingWork.of(assignment.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+                return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
             } catch (IllegalArgumentException unreadable) {
                 throw new StepRefused(
                         failure(UNREADABLE_ANSWER, Map.of(target, String.valueOf(unreadable.getMessage()))));
@@ -233,14 +227,14 @@ final class SampleCommand implements Step {
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
-            if (total == 0 && !withErrorOutput.isEmpty() && assignment.inputs().containsKey("errorOutput")) {
+            if (total == 0 && !withErrorOutput.isEmpty() && context.inputs().containsKey("errorOutput")) {
                 return Outcome.disturbed(failure(ERROR_OUTPUT, withErrorOutput));
             }
             if (total == 0) {
                 noteDoubts(nodeCount);
             }
-            String unit = assignment.inputs().getOrDefault("unit", "things");
-            return drains.sampled(assignment, GivenByCall.phaseOf(assignment), unit, total, rows(unit));
+            String unit = context.inputs().getOrDefault("unit", "things");
+            return drains.sampled(context, GivenByCall.phaseOf(context), unit, total, rows(unit));
         }
 
         private List<DrainRow> rows(String unit) {
@@ -256,17 +250,15 @@ final class SampleCommand implements Step {
 
         private void noteDoubts(int nodeCount) {
             withErrorOutput.forEach((target, why) -> note(target, why + ". The run goes on", "Error output is"));
-            if (nodeCount > 1 && !assignment.inputs().containsKey("ask")) {
+            if (nodeCount > 1 && !context.inputs().containsKey("ask")) {
                 String why = "it is the only one of %d nodes whose answer counted".formatted(nodeCount);
                 left.keySet().forEach(target -> note(target, why, "Which of them are asked?"));
             }
         }
 
         private void note(Target target, String why, String field) {
-            transcript.note(
-                    assignment.runId(),
-                    "%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
-                            .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
+            context.note("%s, in the wait for '%s': %s. The call of Wait until does not fill in the field '%s'."
+                    .formatted(target.node(), Excerpt.of(line(), MAX_LINE_IN_NOTE), why, field));
         }
 
         private Failure failure(FailureReason reason, Map<Target, String> why) {
@@ -274,7 +266,7 @@ final class SampleCommand implements Step {
         }
 
         private String line() {
-            return assignment.input("command");
+            return context.input("command");
         }
     }
 }

@@ -2,8 +2,8 @@ package io.quiesce.steps.drain;
 
 import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.transcript.Decisions;
 import java.util.Set;
@@ -18,12 +18,12 @@ public final class ConfirmedForce {
      *
      * @throws StepRefused unless one person made this choice and another confirmed it
      */
-    public static Set<String> objects(Decisions decisions, Assignment assignment, String choice) {
+    public static Set<String> objects(Decisions decisions, StepContext context, String choice) {
         String text = "Nobody chose '%s' and had it confirmed by a second person.".formatted(choice);
         return decisions
-                .confirmed(assignment.runId(), choice)
+                .confirmed(context.runId(), choice)
                 .orElseThrow(() -> new StepRefused(
-                        Failure.of(NOT_CONFIRMED, assignment.step(), text).skippedBy("Nothing is forced.")))
+                        Failure.of(NOT_CONFIRMED, context.step(), text).skippedBy("Nothing is forced.")))
                 .objects();
     }
 }

@@ -1,17 +1,16 @@
 package io.quiesce.steps.drain;
 
 import io.quiesce.basics.Json;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.steps.drain.DrainProgress.DrainVerdict;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.ListedObject;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -56,13 +55,11 @@ public final class Drains {
     private final Transcript transcript;
     private final DrainSettings settings;
     private final ObjectProvider<RuntimeService> runtime;
-    private final Clock clock;
 
-    Drains(Transcript transcript, DrainSettings settings, ObjectProvider<RuntimeService> runtime, Clock clock) {
+    Drains(Transcript transcript, DrainSettings settings, ObjectProvider<RuntimeService> runtime) {
         this.transcript = transcript;
         this.settings = settings;
         this.runtime = runtime;
-        this.clock = clock;
     }
 
     /** How long the rest of a drain will take, and whether its recent samples show progress. */
@@ -74,18 +71,18 @@ public final class Drains {
      * @param drain the name of the drain within the run
      * @param rows one row for each thing that is left; empty when the drain is finished
      */
-    public Outcome sampled(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
-        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
+    public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(context, keep(context, drain, unit, rows));
         return outcome(drain, progress, byAmount(progress), rows);
     }
 
     /**
-     * As {@link #sampled(Assignment, String, String, List)}, for things that are counted and not all named. A decision
+     * As {@link #sampled(StepContext, String, String, List)}, for things that are counted and not all named. A decision
      * applies to such a wait as a whole.
      */
-    public Outcome sampled(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
-        list(assignment, drain, rows, row -> "");
-        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, left, rows));
+    public Outcome sampled(StepContext context, String drain, String unit, long left, List<DrainRow> rows) {
+        list(context, drain, rows, row -> "");
+        DrainProgress progress = progress(context, keep(context, drain, unit, left, rows));
         return outcome(drain, progress, byAmount(progress), rows);
     }
 
@@ -93,8 +90,8 @@ public final class Drains {
      * Like {@link #sampled}, for slow items whose rows show their own progress. A changed row counts as progress too,
      * and the forecast comes from the percentages.
      */
-    public Outcome sampledWithProgress(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
-        DrainProgress progress = progress(assignment, keep(assignment, drain, unit, rows));
+    public Outcome sampledWithProgress(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        DrainProgress progress = progress(context, keep(context, drain, unit, rows));
         Instant changed = lastChange(progress.samples());
         List<SampledRows> looks = progress.recent().stream()
                 .map(sample -> new SampledRows(sample.at(), read(sample)))
@@ -139,30 +136,30 @@ public final class Drains {
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
-    public List<Sample> keep(Assignment assignment, String drain, String unit, List<DrainRow> rows) {
-        list(assignment, drain, rows, DrainRow::key);
-        return keep(assignment, drain, unit, rows.size(), rows);
+    public List<Sample> keep(StepContext context, String drain, String unit, List<DrainRow> rows) {
+        list(context, drain, rows, DrainRow::key);
+        return keep(context, drain, unit, rows.size(), rows);
     }
 
-    private void list(Assignment assignment, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
+    private void list(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
         transcript.recordList(
-                assignment.workId(),
+                context.workId(),
                 drain,
                 rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
     }
 
-    private List<Sample> keep(Assignment assignment, String drain, String unit, long left, List<DrainRow> rows) {
-        List<Sample> before = transcript.samples(assignment.runId(), drain);
+    private List<Sample> keep(StepContext context, String drain, String unit, long left, List<DrainRow> rows) {
+        List<Sample> before = transcript.samples(context.runId(), drain);
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
-        Sample sample = new Sample(Instant.now(clock), left, Math.max(total, left), unit, Json.write(bounded(rows)));
-        transcript.recordSample(assignment.runId(), drain, sample);
+        Sample sample = new Sample(context.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)));
+        transcript.recordSample(context.runId(), drain, sample);
         return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }
 
     /** Counts from when a person last chose "wait", even if that happened during this sample. */
-    private DrainProgress progress(Assignment assignment, List<Sample> samples) {
-        Stream<String> given = Stream.ofNullable(assignment.inputs().get("drainRebasedAt"));
-        Instant rebased = Stream.concat(given, rebasedNow(assignment))
+    private DrainProgress progress(StepContext context, List<Sample> samples) {
+        Stream<String> given = Stream.ofNullable(context.inputs().get("drainRebasedAt"));
+        Instant rebased = Stream.concat(given, rebasedNow(context))
                 .filter(text -> !text.isBlank())
                 .map(Instant::parse)
                 .max(Comparator.naturalOrder())
@@ -170,12 +167,11 @@ public final class Drains {
         return new DrainProgress(samples, rebased, settings.stuckAfter());
     }
 
-    private Stream<String> rebasedNow(Assignment assignment) {
+    private Stream<String> rebasedNow(StepContext context) {
         RuntimeService engine = runtime.getObject();
-        String[] instances =
-                engine.createProcessInstanceQuery().rootProcessInstanceId(assignment.runId()).list().stream()
-                        .map(ProcessInstance::getId)
-                        .toArray(String[]::new);
+        String[] instances = engine.createProcessInstanceQuery().rootProcessInstanceId(context.runId()).list().stream()
+                .map(ProcessInstance::getId)
+                .toArray(String[]::new);
         var variables = engine.createVariableInstanceQuery().processInstanceIdIn(instances);
         return variables.variableName("drainRebasedAt").list().stream()
                 .map(VariableInstance::getValue)

@@ -4,7 +4,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Programs;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.Identity;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
@@ -79,23 +79,23 @@ public final class HostCheck {
      * @param goingOff the nodes that the stack's own steps shut down
      */
     public List<Finding> addTo(
-            List<Finding> ofStack, Assignment assignment, Collection<String> answering, Collection<String> goingOff) {
-        return Stream.concat(ofStack.stream(), check(assignment, answering, goingOff, false).stream())
+            List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff) {
+        return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false).stream())
                 .sorted()
                 .toList();
     }
 
     /** Checks every node, for a runbook that has no probes of a stack. */
-    public List<Finding> ofAllNodes(Assignment assignment, boolean mayBeOff) {
-        List<String> all = nodes.scope(assignment.runId()).cluster().nodeNames();
-        return check(assignment, all, List.of(), mayBeOff).stream().sorted().toList();
+    public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
+        List<String> all = context.cluster().nodeNames();
+        return check(context, all, List.of(), mayBeOff).stream().sorted().toList();
     }
 
     private List<Finding> check(
-            Assignment assignment, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff) {
-        String runId = assignment.runId();
-        CommandRunner runner = assignment.runner();
-        RunScope scope = nodes.scope(runId);
+            StepContext context, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff) {
+        String runId = context.runId();
+        CommandRunner runner = context.runner();
+        RunScope scope = RunScope.of(context);
         List<DrawnAct> acts = diagrams.of(runId).acts();
         List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
         Map<Target, InspectedHost> up = new TreeMap<>();

@@ -5,8 +5,8 @@ import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_REBOOT;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.NodeBoots;
 import io.quiesce.lease.NodeBoots.KnownBoot;
 import io.quiesce.lease.NodeMachine;
@@ -97,10 +97,10 @@ public final class Reboots {
     }
 
     /** Reads the boot of a node that has come up, so that a further reboot is noticed. */
-    public void cameUp(Assignment assignment, Target target) {
-        String runId = assignment.runId();
+    public void cameUp(StepContext context, Target target) {
+        String runId = context.runId();
         if (boots.of(runId, target.node()).map(KnownBoot::rebootRequested).orElse(true)) {
-            MachineProbe.read(target, assignment.runner())
+            MachineProbe.read(target, context.runner())
                     .asOptional()
                     .ifPresent(seen -> isUnexpected(runId, seen, false));
         }

@@ -9,9 +9,9 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.hosts.IdentityCode;
 import io.quiesce.hosts.RebootCommands;
@@ -47,8 +47,8 @@ final class SameMachines implements ActGuard {
     }
 
     @Override
-    public CommandRunner guarded(Assignment assignment, Step step) {
-        return new Guarded(assignment, canAsk(step));
+    public CommandRunner guarded(StepContext context, Step step) {
+        return new Guarded(context, canAsk(step));
     }
 
     /** Diagrams lead no failure of the clean-up or the health check to a person. The next step asks in their place. */
@@ -60,7 +60,7 @@ final class SameMachines implements ActGuard {
     /** The runner of one round of a step, shared by the threads of its nodes. */
     private final class Guarded implements CommandRunner {
 
-        private final Assignment assignment;
+        private final StepContext context;
         private final String runId;
         private final CommandRunner runner;
         private final boolean canAsk;
@@ -70,10 +70,10 @@ final class SameMachines implements ActGuard {
         private boolean hasSent;
         private List<SeenMachine> rebooted = List.of();
 
-        Guarded(Assignment assignment, boolean canAsk) {
-            this.assignment = assignment;
-            this.runId = assignment.runId();
-            this.runner = assignment.runner();
+        Guarded(StepContext context, boolean canAsk) {
+            this.context = context;
+            this.runId = context.runId();
+            this.runner = context.runner();
             this.canAsk = canAsk;
         }
 
@@ -110,7 +110,7 @@ final class SameMachines implements ActGuard {
 
         private boolean isFirstChangeOfStep() {
             return transcript
-                    .lastRequest(runId, assignment.step(), assignment.since())
+                    .lastRequest(runId, context.step(), context.since())
                     .isEmpty();
         }
 

@@ -7,8 +7,8 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
@@ -43,12 +43,11 @@ final class ApprovalGuard implements ActGuard {
 
     /** The runner throws {@link StepRefused} instead of sending a command that may not pass. */
     @Override
-    public CommandRunner guarded(Assignment assignment, Step step) {
+    public CommandRunner guarded(StepContext context, Step step) {
         // a clean-up removes only what the run itself has made, and must work whatever has become of the plan
         return step instanceof CleanUpRun || step instanceof CleanUpDeletedRun
-                ? assignment.runner()
-                : new Guarded(
-                        assignment, Introspector.decapitalize(step.getClass().getSimpleName()));
+                ? context.runner()
+                : new Guarded(context, Introspector.decapitalize(step.getClass().getSimpleName()));
     }
 
     private boolean awaitsApproval(String runId) {
@@ -67,13 +66,13 @@ final class ApprovalGuard implements ActGuard {
     /** Checks the first read-only command and the first change of one execution of a step. */
     private final class Guarded implements CommandRunner {
 
-        private final Assignment assignment;
+        private final StepContext context;
         private final String bean;
         private boolean mayRead;
         private boolean mayChange;
 
-        Guarded(Assignment assignment, String bean) {
-            this.assignment = assignment;
+        Guarded(StepContext context, String bean) {
+            this.context = context;
             this.bean = bean;
         }
 
@@ -84,37 +83,37 @@ final class ApprovalGuard implements ActGuard {
             } else {
                 checkRead();
             }
-            return assignment.runner().run(target, command);
+            return context.runner().run(target, command);
         }
 
         private synchronized void checkChange() {
-            if (!mayChange && awaitsApproval(assignment.runId())) {
+            if (!mayChange && awaitsApproval(context.runId())) {
                 throw ApprovedPlan.refusal(
                         PLAN_NOT_APPROVED,
                         "This step would change a host, but the runbook has an approval and nobody has given it yet. "
                                 + "The change was not sent. Draw the step after the approval.");
             }
             if (!mayChange && SharedSteps.isListed(bean)) {
-                listed.require(assignment, bean);
+                listed.require(context, bean);
             }
             mayChange = true;
         }
 
         private synchronized void checkRead() {
             if (!mayRead && SharedSteps.isListed(bean)) {
-                listed.requireRead(assignment, bean);
+                listed.requireRead(context, bean);
             }
             mayRead = true;
         }
 
         @Override
         public void forget(Target target, String id) {
-            assignment.runner().forget(target, id);
+            context.runner().forget(target, id);
         }
 
         @Override
         public CommandResult stop(Target target, String idPrefix) {
-            return assignment.runner().stop(target, idPrefix);
+            return context.runner().stop(target, idPrefix);
         }
     }
 }

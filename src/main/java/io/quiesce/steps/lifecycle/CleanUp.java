@@ -3,7 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunValues;
@@ -11,7 +11,6 @@ import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +31,6 @@ final class CleanUp {
     private final Transcript transcript;
     private final PresenceProbe presenceProbe;
     private final DrainSettings settings;
-    private final Clock clock;
     private final FanOut everywhere;
     private final List<StackSupport> stacks;
     private final RunValues records;
@@ -41,31 +39,29 @@ final class CleanUp {
             Transcript transcript,
             PresenceProbe presenceProbe,
             DrainSettings settings,
-            Clock clock,
             @Qualifier("everywhere") FanOut everywhere,
             List<StackSupport> stacks,
             RunValues records) {
         this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.settings = settings;
-        this.clock = clock;
         this.everywhere = everywhere;
         this.stacks = stacks;
         this.records = records;
     }
 
-    CleanUpReport run(Assignment assignment) {
+    CleanUpReport run(StepContext context) {
         CleanUpReport report = new CleanUpReport();
-        Instant overdueBefore = Instant.now(clock).minus(settings.downWithin());
-        for (ProcessStop stop : stopProcesses(assignment)) {
+        Instant overdueBefore = context.now().minus(settings.downWithin());
+        for (ProcessStop stop : stopProcesses(context)) {
             report.add(stop, stop.verdict(overdueBefore));
         }
-        stacks.forEach(stack -> report.add(stack.cleanUp(assignment)));
+        stacks.forEach(stack -> report.add(stack.cleanUp(context)));
         return report;
     }
 
-    private List<ProcessStop> stopProcesses(Assignment assignment) {
-        String runId = assignment.runId();
+    private List<ProcessStop> stopProcesses(StepContext context) {
+        String runId = context.runId();
         List<Target> targets = nodesThatMayBeOn(runId);
         if (targets.isEmpty()) {
             return List.of();
@@ -73,12 +69,11 @@ final class CleanUp {
         Map<String, Instant> askedToGoOff = transcript.powerOffRequests(runId);
         Set<Target> unended = transcript.nodesWithOpenActs(runId);
         Map<Target, CommandResult> results =
-                everywhere.over(targets, target -> assignment.runner().stop(target, Origin.runPrefix(runId)));
+                everywhere.over(targets, target -> context.runner().stop(target, Origin.runPrefix(runId)));
         // a silent node may be powered off
         Map<Target, CommandResult> silent = new HashMap<>(results);
         silent.values().removeIf(result -> !Sighting.mayBeOff(result));
-        Map<Target, Sighting> seen =
-                silent.isEmpty() ? Map.of() : presenceProbe.ask(silent.keySet(), assignment.runner());
+        Map<Target, Sighting> seen = silent.isEmpty() ? Map.of() : presenceProbe.ask(silent.keySet(), context.runner());
         List<ProcessStop> stops = new ArrayList<>();
         results.forEach((target, result) -> {
             Instant asked = askedToGoOff.get(target.node());

@@ -1,11 +1,10 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Leases;
 import io.quiesce.steps.support.StackSupport;
-import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -22,7 +21,6 @@ final class CleanUpDeletedRun implements Step {
     private final Step reportNodeStates;
     private final Leases leases;
     private final List<StackSupport> stacks;
-    private final Transcript transcript;
     private final KeepDebts debts;
 
     CleanUpDeletedRun(
@@ -30,35 +28,33 @@ final class CleanUpDeletedRun implements Step {
             @Qualifier("reportNodeStates") Step reportNodeStates,
             Leases leases,
             List<StackSupport> stacks,
-            Transcript transcript,
             KeepDebts debts) {
         this.cleanUp = cleanUp;
         this.reportNodeStates = reportNodeStates;
         this.leases = leases;
         this.stacks = stacks;
-        this.transcript = transcript;
         this.debts = debts;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
         Optional<String> noWayBack = stacks.stream()
                 .flatMap(stack -> stack.noWayBack(runId).stream())
                 .findFirst();
         if (noWayBack.isPresent()) {
             leases.keepAsEffectUnknown(runId);
             String kept = ": nothing was ended, and the cluster is kept until an administrator has looked at it.";
-            transcript.note(runId, noWayBack.get() + kept);
+            context.note(noWayBack.get() + kept);
             return Outcome.done();
         }
-        if (assignment.round() == 0) {
-            transcript.note(runId, "Now its remote work is ended, and what it created is removed.");
+        if (context.round() == 0) {
+            context.note("Now its remote work is ended, and what it created is removed.");
         }
-        Outcome outcome = cleanUp.run(assignment);
+        Outcome outcome = cleanUp.run(context);
         debts.over(runId);
         if (outcome instanceof Outcome.Done) {
-            reportNodeStates.run(assignment);
+            reportNodeStates.run(context);
             if (!leases.isEffectUnknown(runId)) {
                 leases.release(runId);
             }

@@ -1,18 +1,16 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.steps.plan.DrawnRow;
 import io.quiesce.steps.plan.PlanBody;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -38,33 +36,30 @@ final class CleanUpRun implements Step {
     private final Plans plans;
     private final Leases leases;
     private final Transcript transcript;
-    private final Clock clock;
 
-    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript, Clock clock) {
+    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript) {
         this.cleanUp = cleanUp;
         this.plans = plans;
         this.leases = leases;
         this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        CleanUpReport report = cleanUp.run(assignment);
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        CleanUpReport report = cleanUp.run(context);
         if (!report.goingOff().isEmpty()) {
-            return waitFor(report.goingOff(), assignment);
+            return waitFor(report.goingOff(), context);
         }
-        if (!report.left().isEmpty() && assignment.round() < TRIES - 1) {
+        if (!report.left().isEmpty() && context.round() < TRIES - 1) {
             return Outcome.again(PAUSE);
         }
-        report.done().forEach(sentence -> transcript.note(runId, sentence));
-        report.left().forEach(sentence -> transcript.note(runId, "Left behind: " + sentence));
-        actsThatStay(runId).ifPresent(sentence -> transcript.note(runId, sentence));
+        report.done().forEach(context::note);
+        report.left().forEach(sentence -> context.note("Left behind: " + sentence));
+        actsThatStay(runId).ifPresent(context::note);
         if (!report.unknown().isEmpty()) {
             leases.keepAsEffectUnknown(runId);
-            transcript.note(
-                    runId,
+            context.note(
                     "What this run began on %s may go on: the cluster is kept until an administrator has looked at it."
                             .formatted(String.join(", ", report.unknown())));
         }
@@ -77,14 +72,12 @@ final class CleanUpRun implements Step {
     }
 
     /** A shutdown cannot be cancelled. Waiting keeps the next run from finding nodes that are about to go down. */
-    private Outcome waitFor(List<String> goingOff, Assignment assignment) {
-        if (assignment.round() == 0) {
-            transcript.note(
-                    assignment.runId(),
-                    "This run has just asked %s to go off, which cannot be taken back: it is waited for."
-                            .formatted(String.join(", ", goingOff)));
+    private Outcome waitFor(List<String> goingOff, StepContext context) {
+        if (context.round() == 0) {
+            context.note("This run has just asked %s to go off, which cannot be taken back: it is waited for."
+                    .formatted(String.join(", ", goingOff)));
         }
-        return Outcome.again(Pauses.after(Duration.between(assignment.since(), Instant.now(clock)), PAUSE, MAX_PAUSE));
+        return Outcome.again(Pauses.after(context.waited(), PAUSE, MAX_PAUSE));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.command.FilledLine;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
@@ -9,8 +8,8 @@ import io.quiesce.execution.api.Messenger;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.RunbookMessage;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -51,23 +50,21 @@ import org.springframework.stereotype.Component;
 @Component
 final class NotifyPeople implements Step {
 
-    private final ChosenNodes nodes;
     private final RunValues values;
     private final Messenger messenger;
 
-    NotifyPeople(ChosenNodes nodes, RunValues values, Messenger messenger) {
-        this.nodes = nodes;
+    NotifyPeople(RunValues values, Messenger messenger) {
         this.values = values;
         this.messenger = messenger;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RunScope scope = nodes.scope(assignment.runId());
+    public Outcome run(StepContext context) {
+        RunScope scope = RunScope.of(context);
         Lease lease = scope.lease();
-        List<String> groups = List.of(assignment.input("groups").strip().split(" *, *"));
-        String text = FilledLine.of(assignment.input("text")).asText(values.of(scope));
-        String id = "message-" + assignment.workId();
+        List<String> groups = List.of(context.input("groups").strip().split(" *, *"));
+        String text = FilledLine.of(context.input("text")).asText(values.of(scope));
+        String id = "message-" + context.workId();
         messenger.take(
                 new RunbookMessage(id, lease.runId(), lease.cluster(), lease.person(), lease.reason(), groups, text));
         return Outcome.done();

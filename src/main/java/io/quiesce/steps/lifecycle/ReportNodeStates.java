@@ -2,10 +2,10 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.DebtKind;
@@ -60,40 +60,40 @@ final class ReportNodeStates implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        Map<Target, Sighting> seen = probe(assignment);
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        Map<Target, Sighting> seen = probe(context);
         Map<String, String> states = new TreeMap<>();
         for (Target target : transcript.targets(runId)) {
             states.put(target.node(), "not in the inventory any more, so nobody was asked whether it is up");
         }
         seen.forEach((target, sighting) -> states.put(target.node(), sighting.state()));
-        states.forEach((node, state) -> transcript.note(runId, node + " is " + state));
+        states.forEach((node, state) -> context.note(node + " is " + state));
         Map<String, NodePresence> presences = new TreeMap<>();
         seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
-        keepDebts(assignment, presences);
-        stacks.forEach(stack -> stack.notPutBack(runId).ifPresent(sentence -> transcript.note(runId, sentence)));
+        keepDebts(context, presences);
+        stacks.forEach(stack -> stack.notPutBack(runId).ifPresent(context::note));
         Set<String> asked = transcript.powerOffRequests(runId).keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);
         return Outcome.done(Map.of("mayBeOff", mayBeOff), Map.of("nodeStates", states));
     }
 
-    private void keepDebts(Assignment assignment, Map<String, NodePresence> presences) {
-        debts.keep(assignment.runId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
-        debts.keep(assignment.runId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
+    private void keepDebts(StepContext context, Map<String, NodePresence> presences) {
+        debts.keep(context.runId(), DebtKind.NODES_OFF, nodesThatAre(NodePresence.DOWN, presences));
+        debts.keep(context.runId(), DebtKind.NODES_SILENT, nodesThatAre(NodePresence.UNKNOWN, presences));
         List<String> machinesOff = new ArrayList<>();
-        stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(assignment, presences)));
-        debts.keep(assignment.runId(), DebtKind.MACHINES_OFF, machinesOff);
+        stacks.forEach(stack -> machinesOff.addAll(stack.machinesOff(context, presences)));
+        debts.keep(context.runId(), DebtKind.MACHINES_OFF, machinesOff);
     }
 
     /** Returns an empty map if the run never took a lease, or if its cluster has left the inventory. */
-    private Map<Target, Sighting> probe(Assignment assignment) {
-        List<Target> targets = leases.ofRunIfAny(assignment.runId())
+    private Map<Target, Sighting> probe(StepContext context) {
+        List<Target> targets = leases.ofRunIfAny(context.runId())
                 .flatMap(lease -> inventory.cluster(lease.cluster()))
                 .map(RunScope::allTargets)
                 .orElse(List.of());
-        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, assignment.runner());
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, context.runner());
     }
 
     /** Counts a node as up only if it answers. A node that has power may hang or be shutting down. */

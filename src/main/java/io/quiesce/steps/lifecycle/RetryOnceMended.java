@@ -3,10 +3,10 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.basics.Json;
 import io.quiesce.command.Target;
 import io.quiesce.database.DatabaseTrouble;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Naming;
@@ -15,9 +15,7 @@ import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Superseded;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -48,59 +46,55 @@ final class RetryOnceMended implements Step {
     private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final DrainSettings settings;
-    private final Clock clock;
 
     RetryOnceMended(
             FailureQuestions questions,
             Leases leases,
             PresenceProbe presenceProbe,
             Transcript transcript,
-            DrainSettings settings,
-            Clock clock) {
+            DrainSettings settings) {
         this.questions = questions;
         this.leases = leases;
         this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.settings = settings;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
+    public Outcome run(StepContext context) {
         try {
-            return probe(assignment);
+            return probe(context);
         } catch (RuntimeException e) {
             if (e instanceof Superseded || DatabaseTrouble.of(e).isPresent()) {
                 throw e;
             }
-            log.warn("run {}: a person has to answer, since Quiesce could not: {}", assignment.runId(), e.toString());
+            log.warn("run {}: a person has to answer, since Quiesce could not: {}", context.runId(), e.toString());
             return Outcome.done();
         }
     }
 
-    private Outcome probe(Assignment assignment) {
-        String task = assignment.input("task");
-        Failure failure = Json.read("a failure", assignment.input("failure"), Failure.class);
-        Optional<Lease> lease = leases.ofRunIfAny(assignment.runId());
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+    private Outcome probe(StepContext context) {
+        String task = context.input("task");
+        Failure failure = Json.read("a failure", context.input("failure"), Failure.class);
+        Optional<Lease> lease = leases.ofRunIfAny(context.runId());
+        Duration waited = context.waited();
         if (lease.isEmpty()
                 || waited.compareTo(MAX_WAIT) > 0
                 || !questions.offersRetry(task)
-                || questions.automaticRetries(assignment.runId(), failure) >= MAX_RETRIES) {
+                || questions.automaticRetries(context.runId(), failure) >= MAX_RETRIES) {
             return Outcome.done();
         }
-        if (assignment.round() == 0 || questions.isClaimed(task)) {
+        if (context.round() == 0 || questions.isClaimed(task)) {
             return Outcome.again(settings.lookEvery());
         }
-        return retryIfMended(assignment, task, failure, lease.get().cluster());
+        return retryIfMended(context, task, failure, lease.get().cluster());
     }
 
-    private Outcome retryIfMended(Assignment assignment, String task, Failure failure, String cluster) {
+    private Outcome retryIfMended(StepContext context, String task, Failure failure, String cluster) {
         List<Target> nodes = Stream.concat(failure.silent().stream(), failure.notDown().stream())
                 .map(node -> new Target(cluster, node))
                 .toList();
-        Collection<Sighting> seen =
-                presenceProbe.ask(nodes, assignment.runner()).values();
+        Collection<Sighting> seen = presenceProbe.ask(nodes, context.runner()).values();
         boolean cannotProveOff = !failure.notDown().isEmpty() && seen.stream().anyMatch(Sighting::isDownByNetworkAlone);
         if (cannotProveOff || seen.stream().anyMatch(Sighting::isLockedOut)) {
             // a power control may lock the account after repeated failed logins

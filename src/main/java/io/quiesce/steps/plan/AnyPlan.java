@@ -3,12 +3,13 @@ package io.quiesce.steps.plan;
 import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.PlannedActs;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.Surveyed;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -66,28 +67,28 @@ public final class AnyPlan implements PlannedActs {
      * @param bean the bean name of the step
      * @throws StepRefused if the plan lacks the change or is not approved
      */
-    public void require(Assignment assignment, String bean) {
-        plans.of(assignment.runId()).ifPresent(plan -> requireListed(plan, assignment, bean));
+    public void require(StepContext context, String bean) {
+        plans.of(context.runId()).ifPresent(plan -> requireListed(plan, context, bean));
     }
 
     /**
      * Like {@link #require}, for a read-only command. It passes until the approval, and if the plan is of an earlier
      * release, which listed changes only.
      */
-    public void requireRead(Assignment assignment, String bean) {
-        plans.of(assignment.runId())
+    public void requireRead(StepContext context, String bean) {
+        plans.of(context.runId())
                 .filter(plan -> plan.approvedBy() != null && PlanBody.listsEveryCommand(plan.body()))
-                .ifPresent(plan -> requireListed(plan, assignment, bean));
+                .ifPresent(plan -> requireListed(plan, context, bean));
     }
 
-    private void requireListed(StoredPlan plan, Assignment assignment, String bean) {
+    private void requireListed(StoredPlan plan, StepContext context, String bean) {
         Optional<List<DrawnRow>> agreed = PlanBody.drawnRows(plan.body());
         if (agreed.isEmpty()) {
             return; // the first release stored no rows
         }
-        of(assignment.runId()); // throws unless the plan is approved
+        of(context.runId()); // throws unless the plan is approved
         boolean isWhole = PlanBody.listsEveryCommand(plan.body());
-        List<List<DrawnRow>> missing = intendedRows(assignment, bean).stream()
+        List<List<DrawnRow>> missing = intendedRows(context, bean).stream()
                 .map(rows -> isWhole ? rows : ReleasedRows.of(rows))
                 .filter(rows -> !rows.isEmpty())
                 .map(rows -> rows.stream()
@@ -108,14 +109,14 @@ public final class AnyPlan implements PlannedActs {
     }
 
     /** Plans the step again, with the inputs that it has now, once for each place that has a task of its id. */
-    private Collection<List<DrawnRow>> intendedRows(Assignment assignment, String bean) {
+    private Collection<List<DrawnRow>> intendedRows(StepContext context, String bean) {
         Set<String> elements = new TreeSet<>();
-        List<DrawnRow> all = drawn.rowsOf(assignment.runId(), act -> {
-            if (!act.bean().equals(bean) || !act.element().equals(assignment.step())) {
+        List<DrawnRow> all = drawn.rowsOf(context.runId(), act -> {
+            if (!act.bean().equals(bean) || !act.element().equals(context.step())) {
                 return act;
             }
             elements.add(act.qualifiedId());
-            Map<String, String> inputs = new HashMap<>(assignment.inputs());
+            Map<String, String> inputs = new HashMap<>(context.inputs());
             // a task of the same id in another phase must go on naming its own answer
             inputs.put("keepAs", act.input("keepAs"));
             return act.with(inputs);

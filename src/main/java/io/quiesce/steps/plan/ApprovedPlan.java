@@ -4,6 +4,7 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_ALTERED;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_FOR_OTHER_CLUSTER;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 
+import io.quiesce.execution.api.ApprovedPlans;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.StepRefused;
@@ -12,6 +13,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Canonical;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import java.beans.Introspector;
@@ -26,7 +28,7 @@ import org.springframework.stereotype.Component;
  * never decide what a step acts on, because any user who completes a task can write them.
  */
 @Component
-public final class ApprovedPlan {
+public final class ApprovedPlan implements ApprovedPlans {
 
     private final Leases leases;
     private final Plans plans;
@@ -40,12 +42,7 @@ public final class ApprovedPlan {
         this.drawn = drawn;
     }
 
-    /**
-     * Returns the approved plan.
-     *
-     * @param type the kind of plan that the run has
-     * @throws StepRefused if the plan is unapproved, has changed since, or is not for the run's cluster
-     */
+    @Override
     public <T extends Surveyed> T of(String runId, Class<T> type) {
         Lease lease = leases.ofRun(runId);
         StoredPlan kept = plans.of(runId)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.Surveyed;
 import java.util.List;
 import java.util.Optional;
 

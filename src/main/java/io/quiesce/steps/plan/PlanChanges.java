@@ -2,6 +2,7 @@ package io.quiesce.steps.plan;
 
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package io.quiesce.steps.plan;
 
 import io.quiesce.execution.api.Step;
+import io.quiesce.plan.Surveyed;
 
 /** A step that probes a cluster and makes the plan of a run. It changes no host, so it is safe to repeat. */
 public interface PlanSurvey extends Step {

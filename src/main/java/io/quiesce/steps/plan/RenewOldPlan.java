@@ -4,12 +4,12 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_NOT_APPROVED;
 import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.AgreedPlan;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
@@ -17,8 +17,6 @@ import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Naming;
 import io.quiesce.runbooks.approval.PlanChange;
 import io.quiesce.runbooks.approval.StoredView;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -43,30 +41,19 @@ final class RenewOldPlan implements Step {
     private final NodeMachines machines;
     private final Map<String, PlanSurvey> surveys;
     private final PlanSettings settings;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    RenewOldPlan(
-            Plans plans,
-            NodeMachines machines,
-            Map<String, PlanSurvey> surveys,
-            PlanSettings settings,
-            Transcript transcript,
-            Clock clock) {
+    RenewOldPlan(Plans plans, NodeMachines machines, Map<String, PlanSurvey> surveys, PlanSettings settings) {
         this.plans = plans;
         this.machines = machines;
         this.surveys = Map.copyOf(surveys);
         this.settings = settings;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        StoredPlan plan = storedPlan(runId);
+    public Outcome run(StepContext context) {
+        StoredPlan plan = storedPlan(context.runId());
         // the plan is unapproved if the engine was killed between the second survey and the end of this step
-        if (plan.approvedBy() != null && isFresh(plan)) {
+        if (plan.approvedBy() != null && isFresh(plan, context.now())) {
             return Outcome.done();
         }
         Optional<AgreedPlan> agreed = plan.lastAgreed();
@@ -75,11 +62,11 @@ final class RenewOldPlan implements Step {
         }
         PlanSurvey survey = plan.survey() == null ? null : surveys.get(plan.survey());
         if (survey == null) {
-            transcript.note(runId, "The plan is old. It was made by an earlier release, and is not surveyed again.");
+            context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
-        return survey.run(assignment) instanceof Outcome.Done surveyed
-                ? renew(runId, agreed.get(), survey, surveyed)
+        return survey.run(context) instanceof Outcome.Done surveyed
+                ? renew(context, agreed.get(), survey, surveyed)
                 : Outcome.again(Duration.ZERO);
     }
 
@@ -87,11 +74,12 @@ final class RenewOldPlan implements Step {
         return plans.of(runId).orElseThrow(() -> new IllegalStateException("the run " + runId + " has no plan"));
     }
 
-    private boolean isFresh(StoredPlan plan) {
-        return Duration.between(plan.madeAt(), Instant.now(clock)).compareTo(settings.freshFor()) < 0;
+    private boolean isFresh(StoredPlan plan, Instant now) {
+        return Duration.between(plan.madeAt(), now).compareTo(settings.freshFor()) < 0;
     }
 
-    private Outcome renew(String runId, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+    private Outcome renew(StepContext context, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
+        String runId = context.runId();
         WholePlan now = PlanBody.wholePlan(storedPlan(runId).body(), survey.plan());
         WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
         // an earlier release listed less of the same diagram, which is no change of the plan
@@ -104,7 +92,7 @@ final class RenewOldPlan implements Step {
             plans.approve(runId, agreed.by());
             machines.approve(runId);
         }
-        transcript.note(runId, verdict);
+        context.note(verdict);
         return changes.isEmpty()
                 ? surveyed
                 : Outcome.failed(

@@ -4,6 +4,7 @@ import io.quiesce.plan.Canonical;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
+import io.quiesce.plan.Surveyed;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,11 +4,10 @@ import static io.quiesce.steps.support.StepFailureReason.SHUTDOWN_NOT_REQUESTED;
 
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.PowerOff;
 import io.quiesce.hosts.PowerOff.PowerOffAnswer;
 import io.quiesce.steps.hosts.EngineHost;
@@ -36,19 +35,12 @@ public final class GoOffRequest {
     private final Transcript transcript;
     private final Decisions decisions;
     private final EngineHost engineHost;
-    private final FanOut fanOut;
 
-    GoOffRequest(
-            PresenceProbe presenceProbe,
-            Transcript transcript,
-            Decisions decisions,
-            EngineHost engineHost,
-            FanOut fanOut) {
+    GoOffRequest(PresenceProbe presenceProbe, Transcript transcript, Decisions decisions, EngineHost engineHost) {
         this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.decisions = decisions;
         this.engineHost = engineHost;
-        this.fanOut = fanOut;
     }
 
     /**
@@ -59,13 +51,13 @@ public final class GoOffRequest {
      * @param skipping the consequence of skipping the nodes that fail
      * @return a failure naming the nodes that may stay on; empty if there are none
      */
-    public Optional<Failure> send(Assignment assignment, String step, Map<Target, String> machineIds, String skipping) {
-        PowerOff powerOff = new PowerOff(assignment.runner());
-        Set<String> askedBefore =
-                transcript.powerOffRequests(assignment.runId()).keySet();
+    public Optional<Failure> send(StepContext context, String step, Map<Target, String> machineIds, String skipping) {
+        PowerOff powerOff = new PowerOff(context.runner());
+        Set<String> askedBefore = transcript.powerOffRequests(context.runId()).keySet();
         Map<Target, String> refused = new TreeMap<>();
         Set<Target> silent = new TreeSet<>();
-        fanOut.over(machineIds.keySet(), target -> ask(powerOff, target, machineIds.getOrDefault(target, "")))
+        context.fanOut()
+                .over(machineIds.keySet(), target -> ask(powerOff, target, machineIds.getOrDefault(target, "")))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<PowerOffAnswer> lost && Sighting.mayBeOff(lost.result())) {
                         silent.add(target);
@@ -77,8 +69,8 @@ public final class GoOffRequest {
         UnreachedNodes unheard = silent.isEmpty()
                 ? new UnreachedNodes(Map.of(), List.of())
                 : UnreachedNodes.of(
-                        presenceProbe.ask(silent, assignment.runner()),
-                        decisions.retriedUnclear(assignment.runId(), assignment.workId()));
+                        presenceProbe.ask(silent, context.runner()),
+                        decisions.retriedUnclear(context.runId(), context.workId()));
         refused.putAll(unheard.reasons());
         return refused.isEmpty()
                 ? Optional.empty()

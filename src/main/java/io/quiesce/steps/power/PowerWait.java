@@ -4,9 +4,9 @@ import static io.quiesce.steps.support.StepFailureReason.BMC_LOGIN_REFUSED;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.hosts.OwnControllers;
 import io.quiesce.steps.hosts.PresenceProbe;
@@ -15,10 +15,7 @@ import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.Sighting;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,22 +36,12 @@ public final class PowerWait {
     private final OwnControllers controllers;
     private final Reboots reboots;
     private final DrainSettings settings;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    public PowerWait(
-            PresenceProbe presenceProbe,
-            OwnControllers controllers,
-            Reboots reboots,
-            DrainSettings settings,
-            Transcript transcript,
-            Clock clock) {
+    public PowerWait(PresenceProbe presenceProbe, OwnControllers controllers, Reboots reboots, DrainSettings settings) {
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.reboots = reboots;
         this.settings = settings;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     /**
@@ -65,22 +52,22 @@ public final class PowerWait {
      * @return another round or a failure; empty once all nodes are down
      */
     public Optional<Outcome> untilOff(
-            Assignment assignment, String step, List<Target> targets, Consumer<Target> wentOff) {
+            StepContext context, String step, List<Target> targets, Consumer<Target> wentOff) {
         Map<Target, Sighting> up = new TreeMap<>();
-        probe(assignment, targets).forEach((target, sighting) -> {
+        probe(context, targets).forEach((target, sighting) -> {
             if (sighting.isDown()) {
-                note(assignment, target, sighting);
+                note(context, target, sighting);
                 wentOff.accept(target);
-                controllers.wentOff(assignment.runId(), target, assignment.runner());
+                controllers.wentOff(context.runId(), target, context.runner());
             } else {
                 up.put(target, sighting);
             }
         });
-        return up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(assignment, step, up));
+        return up.isEmpty() ? Optional.empty() : Optional.of(notOffYet(context, step, up));
     }
 
-    private Outcome notOffYet(Assignment assignment, String step, Map<Target, Sighting> up) {
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+    private Outcome notOffYet(StepContext context, String step, Map<Target, Sighting> up) {
+        Duration waited = context.waited();
         if (up.values().stream().allMatch(Sighting::isLockedOut)) {
             // a brief loss of the BMC's connection can look like a refused login, so retry a few times
             return Outcome.disturbed(failure(step, up, waited));
@@ -88,7 +75,7 @@ public final class PowerWait {
         if (waited.compareTo(settings.downWithin()) < 0) {
             return Outcome.again(pauseUntilOff(waited));
         }
-        up.forEach((target, sighting) -> note(assignment, target, sighting));
+        up.forEach((target, sighting) -> note(context, target, sighting));
         return Outcome.failed(failure(step, up, waited));
     }
 
@@ -110,27 +97,27 @@ public final class PowerWait {
     }
 
     /** Probes nodes that should come up. Returns those that do not answer yet, each with what is known of it. */
-    public Map<Target, String> notUpYet(Assignment assignment, List<Target> targets) {
+    public Map<Target, String> notUpYet(StepContext context, List<Target> targets) {
         Map<Target, String> silent = new TreeMap<>();
-        probe(assignment, targets).forEach((target, sighting) -> {
+        probe(context, targets).forEach((target, sighting) -> {
             if (sighting.answers()) {
-                controllers.cameUp(assignment.runId(), target, assignment.runner());
-                reboots.cameUp(assignment, target);
+                controllers.cameUp(context.runId(), target, context.runner());
+                reboots.cameUp(context, target);
             } else {
-                reboots.awaitBoot(assignment.runId(), target.node());
+                reboots.awaitBoot(context.runId(), target.node());
                 silent.put(target, sighting.silence());
             }
         });
         return silent;
     }
 
-    private Map<Target, Sighting> probe(Assignment assignment, List<Target> targets) {
-        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, assignment.runner());
+    private Map<Target, Sighting> probe(StepContext context, List<Target> targets) {
+        return targets.isEmpty() ? Map.of() : presenceProbe.ask(targets, context.runner());
     }
 
     /** Notes how the answer of the BMC was read. The probe has its own line in the transcript. */
-    private void note(Assignment assignment, Target target, Sighting sighting) {
-        sighting.bothSides().ifPresent(text -> transcript.note(assignment.runId(), target.node() + ": " + text));
+    private void note(StepContext context, Target target, Sighting sighting) {
+        sighting.bothSides().ifPresent(text -> context.note(target.node() + ": " + text));
     }
 
     public static Duration pauseUntilOff(Duration waited) {

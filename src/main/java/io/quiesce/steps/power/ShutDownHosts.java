@@ -1,11 +1,11 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.steps.hosts.OwnControllers;
@@ -67,26 +67,26 @@ public final class ShutDownHosts implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        plans.of(assignment.runId()); // throws unless the plan is approved
-        Set<String> off = records.off(assignment.runId());
-        List<Target> going = nodes.withoutSkipped(assignment, PHASE).stream()
+    public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
+        Set<String> off = records.off(context.runId());
+        List<Target> going = nodes.withoutSkipped(context, PHASE).stream()
                 .filter(target -> !off.contains(target.node()))
                 .toList();
         if (going.isEmpty()) {
             return Outcome.done();
         }
         Optional<Failure> owed = stacks.stream()
-                .flatMap(stack -> stack.owedBeforeOff(assignment, going).stream())
+                .flatMap(stack -> stack.owedBeforeOff(context, going).stream())
                 .findFirst();
         if (owed.isPresent()) {
             // skipping this failure leaves the nodes on; it does not waive the debt
             return Outcome.disturbed(
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
         }
-        plans.require(assignment, SharedSteps.SHUT_DOWN_HOSTS);
-        controllers.beforeChange(assignment.runId(), going, assignment.runner());
-        return request.send(assignment, name(), machineIds(assignment.runId(), going), SKIPPING)
+        plans.require(context, SharedSteps.SHUT_DOWN_HOSTS);
+        controllers.beforeChange(context.runId(), going, context.runner());
+        return request.send(context, name(), machineIds(context.runId(), going), SKIPPING)
                 .map(Outcome::disturbed)
                 .orElseGet(Outcome::done);
     }

@@ -3,16 +3,15 @@ package io.quiesce.steps.power;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_SWITCHED_ON;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
-import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,30 +39,28 @@ final class SwitchOnHosts implements Step {
     private final ChosenNodes nodes;
     private final SwitchOnRequest request;
     private final RunValues records;
-    private final Transcript transcript;
 
-    SwitchOnHosts(AnyPlan plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records, Transcript transcript) {
+    SwitchOnHosts(AnyPlan plans, ChosenNodes nodes, SwitchOnRequest request, RunValues records) {
         this.plans = plans;
         this.nodes = nodes;
         this.request = request;
         this.records = records;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        plans.of(assignment.runId()); // throws unless the plan is approved
-        List<Target> chosen = nodes.withoutSkipped(assignment, PHASE);
+    public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
+        List<Target> chosen = nodes.withoutSkipped(context, PHASE);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }
-        plans.require(assignment, SharedSteps.SWITCH_ON_HOSTS);
+        plans.require(context, SharedSteps.SWITCH_ON_HOSTS);
         // a node may come up even if a person skips it
-        chosen.forEach(target -> records.mayComeUp(assignment.runId(), target.node()));
+        chosen.forEach(target -> records.mayComeUp(context.runId(), target.node()));
         Map<Target, String> byHand = new TreeMap<>();
-        request.send(assignment, chosen).forEach((target, asked) -> {
+        request.send(context, chosen).forEach((target, asked) -> {
             if (!asked.remark().isEmpty()) {
-                transcript.note(assignment.runId(), target.node() + ": " + asked.remark());
+                context.note(target.node() + ": " + asked.remark());
             }
             if (!asked.underWay()) {
                 byHand.put(target, asked.remark() + ". Switch it on, and retry");

@@ -1,11 +1,10 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
-import io.quiesce.inventory.Inventory;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.power.Power;
 import io.quiesce.power.Switched;
@@ -24,22 +23,13 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SwitchOnRequest {
 
-    private final Inventory inventory;
     private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
-    private final FanOut fanOut;
     private final Reboots reboots;
 
-    SwitchOnRequest(
-            Inventory inventory,
-            PresenceProbe presenceProbe,
-            OwnControllers controllers,
-            FanOut fanOut,
-            Reboots reboots) {
-        this.inventory = inventory;
+    SwitchOnRequest(PresenceProbe presenceProbe, OwnControllers controllers, Reboots reboots) {
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
-        this.fanOut = fanOut;
         this.reboots = reboots;
     }
 
@@ -52,38 +42,41 @@ public final class SwitchOnRequest {
     public record SwitchOnProgress(boolean underWay, String remark) {}
 
     /** Switches on the nodes that need it and returns an outcome for every target. The targets may be empty. */
-    public Map<Target, SwitchOnProgress> send(Assignment assignment, Collection<Target> targets) {
+    public Map<Target, SwitchOnProgress> send(StepContext context, Collection<Target> targets) {
         Map<Target, SwitchOnProgress> progress = new TreeMap<>();
         if (targets.isEmpty()) {
             return progress;
         }
-        CommandRunner runner = assignment.runner();
+        CommandRunner runner = context.runner();
         Map<Target, Sighting> sightings = presenceProbe.ask(targets, runner);
         sightings.forEach((target, sighting) -> {
             if (!sighting.answers()) {
-                reboots.awaitBoot(assignment.runId(), target.node());
+                reboots.awaitBoot(context.runId(), target.node());
             }
         });
         List<Target> off = sightings.entrySet().stream()
                 .filter(entry -> entry.getValue().isProvedOff())
                 .map(Map.Entry::getKey)
                 .toList();
-        controllers.beforeChange(assignment.runId(), off, runner);
+        controllers.beforeChange(context.runId(), off, runner);
         Map<Target, String> byHand = controllers.notToSwitchOn(off, runner);
         byHand.forEach((target, why) -> progress.put(target, new SwitchOnProgress(false, why)));
         List<Target> allowed =
                 targets.stream().filter(target -> !byHand.containsKey(target)).toList();
         if (!allowed.isEmpty()) {
-            progress.putAll(fanOut.over(allowed, target -> switchOn(target, sightings.get(target), runner)));
+            Cluster cluster = context.cluster();
+            progress.putAll(
+                    context.fanOut().over(allowed, target -> switchOn(cluster, target, sightings.get(target), runner)));
         }
         return progress;
     }
 
-    private SwitchOnProgress switchOn(Target target, @Nullable Sighting sighting, CommandRunner runner) {
+    private static SwitchOnProgress switchOn(
+            Cluster cluster, Target target, @Nullable Sighting sighting, CommandRunner runner) {
         if (sighting != null && sighting.presence() == NodePresence.UP) {
             return new SwitchOnProgress(true, sighting.bothSides().orElse(""));
         }
-        Node node = inventory.require(target.cluster()).node(target.node()).orElseThrow();
+        Node node = cluster.node(target.node()).orElseThrow();
         if (!node.canBeSwitchedOn()) {
             return new SwitchOnProgress(false, "no power control switches it on, a person has to");
         }

@@ -3,18 +3,16 @@ package io.quiesce.steps.power;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.WrittenDuration;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -37,30 +35,28 @@ final class WaitUntilHostsAnswer implements Step {
 
     private final ChosenNodes nodes;
     private final RunValues records;
-    private final Clock clock;
     private final PowerWait power;
 
-    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, Clock clock, PowerWait power) {
+    WaitUntilHostsAnswer(ChosenNodes nodes, RunValues records, PowerWait power) {
         this.nodes = nodes;
         this.records = records;
-        this.clock = clock;
         this.power = power;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        List<Target> chosen = nodes.withoutSkipped(assignment, SwitchOnHosts.PHASE);
+    public Outcome run(StepContext context) {
+        List<Target> chosen = nodes.withoutSkipped(context, SwitchOnHosts.PHASE);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(assignment).size()));
-        Map<Target, String> silent = power.notUpYet(assignment, chosen);
+                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+        Map<Target, String> silent = power.notUpYet(context, chosen);
         chosen.stream()
                 .filter(target -> !silent.containsKey(target))
-                .forEach(target -> records.mayComeUp(assignment.runId(), target.node()));
+                .forEach(target -> records.mayComeUp(context.runId(), target.node()));
         if (silent.isEmpty()) {
             return done;
         }
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
-        Duration within = WrittenDuration.parse(assignment.inputs().getOrDefault("within", "PT15M"))
+        Duration waited = context.waited();
+        Duration within = WrittenDuration.parse(context.inputs().getOrDefault("within", "PT15M"))
                 .orElse(Duration.ofMinutes(15));
         return waited.compareTo(within) < 0
                 ? Outcome.again(PowerWait.pauseUntilUp(waited))

@@ -1,10 +1,10 @@
 package io.quiesce.steps.power;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -35,15 +35,14 @@ final class WaitUntilHostsAreOff implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        List<Target> left = nodes.withoutSkipped(assignment, ShutDownHosts.PHASE);
+    public Outcome run(StepContext context) {
+        List<Target> left = nodes.withoutSkipped(context, ShutDownHosts.PHASE);
         Outcome done = Outcome.done(
-                Map.of("hostsLeftOut", left.size() < nodes.of(assignment).size()));
-        Set<String> off = records.off(assignment.runId());
+                Map.of("hostsLeftOut", left.size() < nodes.of(context).size()));
+        Set<String> off = records.off(context.runId());
         List<Target> waitedFor =
                 left.stream().filter(target -> !off.contains(target.node())).toList();
-        return power.untilOff(
-                        assignment, name(), waitedFor, target -> records.wentOff(assignment.runId(), target.node()))
+        return power.untilOff(context, name(), waitedFor, target -> records.wentOff(context.runId(), target.node()))
                 .orElse(done);
     }
 }

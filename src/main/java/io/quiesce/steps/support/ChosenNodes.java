@@ -3,15 +3,12 @@ package io.quiesce.steps.support;
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.transcript.Decisions;
 import java.util.List;
 import java.util.Optional;
@@ -31,13 +28,9 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ChosenNodes {
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final Decisions decisions;
 
-    public ChosenNodes(Leases leases, Inventory inventory, Decisions decisions) {
-        this.leases = leases;
-        this.inventory = inventory;
+    public ChosenNodes(Decisions decisions) {
         this.decisions = decisions;
     }
 
@@ -46,12 +39,12 @@ public final class ChosenNodes {
      *
      * @throws StepRefused if the {@code nodes} input itself selects no node; an empty input never means all
      */
-    public List<Target> of(Assignment assignment) {
-        return of(assignment, scope(assignment.runId()));
+    public List<Target> of(StepContext context) {
+        return of(context, RunScope.of(context));
     }
 
-    public List<Target> of(Assignment assignment, RunScope scope) {
-        String selector = assignment.inputs().getOrDefault("nodes", "");
+    public List<Target> of(StepContext context, RunScope scope) {
+        String selector = context.inputs().getOrDefault("nodes", "");
         Optional<String> refusal = scope.refusal(selector);
         if (refusal.isPresent()) {
             throw new StepRefused(Failure.of(NO_NODE_SELECTED, "Select nodes", "No node was selected. " + refusal.get())
@@ -61,15 +54,10 @@ public final class ChosenNodes {
     }
 
     /** Like {@link #of}, but also omits the nodes that a person skipped at the given step beans. */
-    public List<Target> withoutSkipped(Assignment assignment, Set<String> steps) {
-        Set<String> without = decisions.skipped(assignment.runId(), steps);
-        return of(assignment).stream()
+    public List<Target> withoutSkipped(StepContext context, Set<String> steps) {
+        Set<String> without = decisions.skipped(context.runId(), steps);
+        return of(context).stream()
                 .filter(target -> !without.contains(target.node()))
                 .toList();
-    }
-
-    public RunScope scope(String runId) {
-        Lease lease = leases.ofRun(runId);
-        return new RunScope(lease, inventory.require(lease.cluster()));
     }
 }

@@ -3,6 +3,7 @@ package io.quiesce.steps.support;
 import static java.util.function.Predicate.not;
 
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
@@ -14,6 +15,10 @@ import java.util.Optional;
 
 /** The nodes that the holder of a lease may work on. Pure. */
 public record RunScope(Lease lease, Cluster cluster) {
+
+    public static RunScope of(StepContext context) {
+        return new RunScope(context.lease(), context.cluster());
+    }
 
     public LeaveOut leaveOut() {
         return LeaveOut.of(lease);

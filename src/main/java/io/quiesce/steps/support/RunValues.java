@@ -2,7 +2,7 @@ package io.quiesce.steps.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.MemoKind;
@@ -55,8 +55,8 @@ public final class RunValues {
     }
 
     /** Returns empty until the piece of work has stored some progress. */
-    public Optional<CommandProgress> progress(Assignment assignment) {
-        return Optional.ofNullable(records.of(assignment.runId()).visits().get(assignment.workId()));
+    public Optional<CommandProgress> progress(StepContext context) {
+        return Optional.ofNullable(records.of(context.runId()).visits().get(context.workId()));
     }
 
     public Optional<FailedTry> failedTry(String runId, String key) {
@@ -70,8 +70,8 @@ public final class RunValues {
         }
     }
 
-    public void keep(Assignment assignment, CommandProgress progress) {
-        records.change(assignment.runId(), record -> record.at(assignment.workId(), progress));
+    public void keep(StepContext context, CommandProgress progress) {
+        records.change(context.runId(), record -> record.at(context.workId(), progress));
     }
 
     /** The nodes that went off as the run had asked them to. */

@@ -2,8 +2,8 @@ package io.quiesce.steps.support;
 
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import java.util.Collection;
@@ -35,12 +35,12 @@ public interface StackSupport {
      * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
      * switches nodes off. Returns empty if nothing is owed or the run is on another stack.
      */
-    default Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
+    default Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
         return Optional.empty();
     }
 
     /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
-    default StackRemains cleanUp(Assignment assignment) {
+    default StackRemains cleanUp(StepContext context) {
         return new StackRemains(List.of(), List.of());
     }
 
@@ -67,7 +67,7 @@ public interface StackSupport {
      *
      * @param nodes the result of a fresh probe of each node; only nodes that are up are asked
      */
-    default List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
+    default List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
         return List.of();
     }
 }

@@ -2,6 +2,9 @@ package io.quiesce.steps.survey;
 
 import io.quiesce.execution.SentSteps;
 import io.quiesce.execution.SentSteps.SentPaths;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
@@ -11,7 +14,6 @@ import io.quiesce.steps.plan.DrawnPlan;
 import io.quiesce.steps.plan.DrawnRow;
 import io.quiesce.steps.plan.RowStatus;
 import io.quiesce.steps.plan.ShippedDifferences;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
@@ -27,13 +29,15 @@ import org.springframework.stereotype.Component;
 @Component
 final class ActsOfDiagram implements DrawnActs {
 
-    private final ChosenNodes nodes;
+    private final Leases leases;
+    private final Inventory inventory;
     private final DeployedDiagram diagrams;
     private final RunValues values;
     private final SentSteps sentSteps;
 
-    ActsOfDiagram(ChosenNodes nodes, DeployedDiagram diagrams, RunValues values, SentSteps sentSteps) {
-        this.nodes = nodes;
+    ActsOfDiagram(Leases leases, Inventory inventory, DeployedDiagram diagrams, RunValues values, SentSteps sentSteps) {
+        this.leases = leases;
+        this.inventory = inventory;
         this.diagrams = diagrams;
         this.values = values;
         this.sentSteps = sentSteps;
@@ -41,7 +45,7 @@ final class ActsOfDiagram implements DrawnActs {
 
     @Override
     public DrawnPlan of(String runId, UnaryOperator<DrawnAct> given) {
-        RunScope scope = nodes.scope(runId);
+        RunScope scope = scope(runId);
         Map<String, List<String>> known = values.of(scope);
         DrawnRunbook runbook = diagrams.of(runId).runbook();
         List<DrawnAct> acts = runbook.outline().acts().stream().map(given).toList();
@@ -69,8 +73,13 @@ final class ActsOfDiagram implements DrawnActs {
 
     @Override
     public List<DrawnRow> rowsOf(String runId, UnaryOperator<DrawnAct> given) {
-        RunScope scope = nodes.scope(runId);
+        RunScope scope = scope(runId);
         List<DrawnAct> acts = diagrams.of(runId).acts().stream().map(given).toList();
         return DrawnPlanner.plan(acts, scope, values.of(scope)).rows();
+    }
+
+    private RunScope scope(String runId) {
+        Lease lease = leases.ofRun(runId);
+        return new RunScope(lease, inventory.require(lease.cluster()));
     }
 }

@@ -1,9 +1,9 @@
 package io.quiesce.steps.survey;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -12,7 +12,6 @@ import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
 import io.quiesce.steps.plan.ShownPlan;
-import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunScope;
 import java.util.List;
 import java.util.Map;
@@ -40,13 +39,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyHosts implements PlanSurvey {
 
-    private final ChosenNodes nodes;
     private final DeployedDiagram diagrams;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyHosts(ChosenNodes nodes, DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts) {
-        this.nodes = nodes;
+    SurveyHosts(DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
@@ -58,12 +55,12 @@ final class SurveyHosts implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        RunScope scope = nodes.scope(runId);
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        RunScope scope = RunScope.of(context);
         Drawn drawn = diagrams.of(runId);
-        boolean mayBeOff = mayBeOff(assignment);
-        List<Finding> findings = hosts.ofAllNodes(assignment, mayBeOff);
+        boolean mayBeOff = mayBeOff(context);
+        List<Finding> findings = hosts.ofAllNodes(context, mayBeOff);
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
         ShownPlan shown = plans.keep(runId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
@@ -71,12 +68,12 @@ final class SurveyHosts implements PlanSurvey {
     }
 
     /** Falls back on the stored plan, because {@code RenewOldPlan} repeats the survey without this input. */
-    private boolean mayBeOff(Assignment assignment) {
-        String off = assignment.inputs().get("off");
+    private boolean mayBeOff(StepContext context) {
+        String off = context.inputs().get("off");
         if (off != null) {
             return off.equals("yes");
         }
-        return plans.latest(assignment.runId(), SurveyedDiagram.class)
+        return plans.latest(context.runId(), SurveyedDiagram.class)
                 .map(SurveyedDiagram::mayBeOff)
                 .orElse(false);
     }

@@ -3,7 +3,7 @@ package io.quiesce.steps.survey;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
-import io.quiesce.steps.plan.Surveyed;
+import io.quiesce.plan.Surveyed;
 import java.util.List;
 
 /**

@@ -3,9 +3,8 @@ package io.quiesce.vxvm.steps;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
-import io.quiesce.inventory.Inventory;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
@@ -45,11 +44,9 @@ public final class VxvmSupport implements StackSupport {
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT));
 
     private final ObjectProvider<LeaveRecords> records;
-    private final ObjectProvider<Inventory> inventory;
 
-    VxvmSupport(ObjectProvider<LeaveRecords> records, ObjectProvider<Inventory> inventory) {
+    VxvmSupport(ObjectProvider<LeaveRecords> records) {
         this.records = records;
-        this.inventory = inventory;
     }
 
     @Override
@@ -64,12 +61,12 @@ public final class VxvmSupport implements StackSupport {
 
     /** Refuses to power off a node that this run has not taken out. The others would have to resynchronise volumes. */
     @Override
-    public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
-        String cluster = going.iterator().next().cluster();
-        if (!inventory.getObject().require(cluster).stack().equals(Vxvm.STACK)) {
+    public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+
+        if (!context.cluster().stack().equals(Vxvm.STACK)) {
             return Optional.empty();
         }
-        LeaveRecord record = records.getObject().of(assignment.runId());
+        LeaveRecord record = records.getObject().of(context.runId());
         Map<Target, String> members = new TreeMap<>();
         going.stream()
                 .filter(target ->

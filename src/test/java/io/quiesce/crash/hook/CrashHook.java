@@ -6,11 +6,11 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.ActGuard;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.steps.plan.PlanSurvey;
-import io.quiesce.steps.plan.Surveyed;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import javax.sql.DataSource;
@@ -39,7 +39,7 @@ public class CrashHook {
                     return new WatchedSurvey(new WatchedStep(survey, reaper, database), survey.plan());
                 }
                 if (bean instanceof ActGuard guard) {
-                    return (ActGuard) (assignment, step) -> guard.guarded(assignment, unwrapped(step));
+                    return (ActGuard) (context, step) -> guard.guarded(context, unwrapped(step));
                 }
                 if (bean instanceof Step step) {
                     return new WatchedStep(step, reaper, database);
@@ -103,16 +103,16 @@ public class CrashHook {
 
     private record WatchedStep(Step step, Reaper reaper, ObjectProvider<DataSource> database) implements Step {
         @Override
-        public Outcome run(Assignment assignment) {
-            String run = runKey(assignment.runId());
+        public Outcome run(StepContext context) {
+            String run = runKey(context.runId());
             String process = text(
                     database,
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
-                    assignment.runId(),
-                    assignment.step());
-            String name = runbook(database, assignment.runId()) + "/" + process + "/" + assignment.step();
+                    context.runId(),
+                    context.step());
+            String name = runbook(database, context.runId()) + "/" + process + "/" + context.step();
             reaper.begins(run, name);
-            Outcome outcome = step.run(assignment);
+            Outcome outcome = step.run(context);
             // a step that will be polled again has not ended
             if (!(outcome instanceof Outcome.Again)) {
                 reaper.ended(run, name);
@@ -135,8 +135,8 @@ public class CrashHook {
     private record WatchedSurvey(WatchedStep watched, Class<? extends Surveyed> plan) implements PlanSurvey {
 
         @Override
-        public Outcome run(Assignment assignment) {
-            return watched.run(assignment);
+        public Outcome run(StepContext context) {
+            return watched.run(context);
         }
 
         @Override
@@ -162,7 +162,7 @@ public class CrashHook {
             reaper.inTheMiddle(name);
             Context.getCommandContext()
                     .getTransactionContext()
-                    .addTransactionListener(TransactionState.COMMITTED, context -> reaper.ended(run, name));
+                    .addTransactionListener(TransactionState.COMMITTED, committed -> reaper.ended(run, name));
         }
     }
 

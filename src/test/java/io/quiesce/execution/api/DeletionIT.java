@@ -65,16 +65,15 @@ class DeletionIT extends EngineWithToldSteps {
         CountDownLatch cleaning = new CountDownLatch(1);
         CountDownLatch begun = new CountDownLatch(1);
         AtomicReference<CommandResult> afterwards = new AtomicReference<>();
-        String run = start("deleted", assignment -> {
-            assignment.runner().run(NODE, Command.act("begin", "begin deleted", Duration.ofSeconds(5)));
+        String run = start("deleted", context -> {
+            context.runner().run(NODE, Command.act("begin", "begin deleted", Duration.ofSeconds(5)));
             begun.countDown();
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
                 // a step that swallows the interrupt, and takes its time before it goes on
                 awaitQuietly(cleaning);
-                afterwards.set(
-                        assignment.runner().run(NODE, Command.act("more", "more deleted", Duration.ofSeconds(5))));
+                afterwards.set(context.runner().run(NODE, Command.act("more", "more deleted", Duration.ofSeconds(5))));
             }
             return Outcome.done(Map.of("late", true));
         });
@@ -131,8 +130,8 @@ class DeletionIT extends EngineWithToldSteps {
     void theNextStepBeginsWhenTheOneThatWasCancelledHasEnded() {
         CountDownLatch noticed = new CountDownLatch(1);
         CountDownLatch linger = new CountDownLatch(1);
-        steps.tell("lingers", assignment -> {
-            if (assignment.step().equals("Task_CleanUp")) {
+        steps.tell("lingers", context -> {
+            if (context.step().equals("Task_CleanUp")) {
                 return Outcome.done();
             }
             try {
@@ -160,7 +159,7 @@ class DeletionIT extends EngineWithToldSteps {
         linger.countDown();
 
         runs.awaitOver(run);
-        assertThat(steps.asked("lingers")).extracting(Assignment::step).containsExactly("Task_Step", "Task_CleanUp");
+        assertThat(steps.asked("lingers")).extracting(StepContext::step).containsExactly("Task_Step", "Task_CleanUp");
     }
 
     @Test
@@ -168,8 +167,7 @@ class DeletionIT extends EngineWithToldSteps {
         Hang hang = steps.hanging(Outcome.done());
         steps.tell(
                 "terminated",
-                assignment ->
-                        assignment.step().equals("Task_Long") ? hang.run(assignment) : endWhileTheOtherHangs(hang));
+                context -> context.step().equals("Task_Long") ? hang.run(context) : endWhileTheOtherHangs(hang));
         var fork = Bpmn.createExecutableProcess("terminated").startEvent().parallelGateway("Fork");
         step(fork, "Task_Long").endEvent();
         BpmnModelInstance diagram =
@@ -254,7 +252,7 @@ class DeletionIT extends EngineWithToldSteps {
 
     @Test
     void brokenCleaningUpWaitsForAPersonAndIsNotBegunOverAndOver() {
-        steps.tell("unused", assignment -> Outcome.done());
+        steps.tell("unused", context -> Outcome.done());
 
         work.beginBeside("a broken clean-up", "oneStep", "doAsTold", "olga");
 

@@ -20,7 +20,7 @@ public final class Hang implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
+    public Outcome run(StepContext context) {
         atWork.incrementAndGet();
         begun.incrementAndGet();
         try {

@@ -36,7 +36,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void anOutcomeThatCannotBeUsedIsKeptAndGoesOnAfterMending() {
-        steps.tell("broken gateway", assignment -> Outcome.done(Map.of("left", 3)));
+        steps.tell("broken gateway", context -> Outcome.done(Map.of("left", 3)));
         String run = runs.start(needingAMissingVariable("brokenGateway"), "broken gateway");
         Incident incident = runs.awaitIncident(run);
 
@@ -59,7 +59,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void aRetryWithoutMendingIsStuckAgain() {
-        steps.tell("not mended", assignment -> Outcome.done());
+        steps.tell("not mended", context -> Outcome.done());
         String run = runs.start(needingAMissingVariable("notMended"), "not mended");
         String first = runs.awaitIncident(run).getId();
 
@@ -71,7 +71,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void aPersonWithoutRightsOnTheEngineMayRetryWhenThePageLetsThem() {
-        steps.tell("retry by a person", assignment -> Outcome.done());
+        steps.tell("retry by a person", context -> Outcome.done());
         String run = runs.start(needingAMissingVariable("retryByAPerson"), "retry by a person");
         runs.awaitIncident(run);
         runtime.setVariable(run, "missing", "yes");
@@ -89,7 +89,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void aFailureThatNoEventCatchesIsAnIncidentAndNoSilentEnd() {
-        String run = start("uncaught", assignment -> Outcome.failed(Failure.of(NO_ANSWER, "s", "It did not work.")));
+        String run = start("uncaught", context -> Outcome.failed(Failure.of(NO_ANSWER, "s", "It did not work.")));
 
         assertThat(runs.awaitIncident(run).getIncidentMessage()).contains("StepFailed");
         assertThat(runs.isOver(run)).isFalse();
@@ -99,7 +99,7 @@ class StuckWorkIT extends EngineWithToldSteps {
     @Test
     void aBrokenStepIsAnIncidentAndIsDoneAgainByRetry() {
         AtomicInteger times = new AtomicInteger();
-        String run = start("broken", assignment -> {
+        String run = start("broken", context -> {
             if (times.incrementAndGet() == 1) {
                 throw new NullPointerException("nobody thought of this");
             }
@@ -115,7 +115,7 @@ class StuckWorkIT extends EngineWithToldSteps {
 
     @Test
     void aStepThatEndsInAnErrorOfTheMachineIsAnIncidentToo() {
-        String run = start("error", assignment -> {
+        String run = start("error", context -> {
             throw new NoClassDefFoundError("a class that a jar forgot");
         });
 
@@ -125,7 +125,7 @@ class StuckWorkIT extends EngineWithToldSteps {
     @Test
     void aPassingTroubleOfTheDatabaseWithinAStepIsTriedAgain() {
         AtomicInteger times = new AtomicInteger();
-        String run = start("passing", assignment -> {
+        String run = start("passing", context -> {
             if (times.incrementAndGet() == 1) {
                 throw new TransientDataAccessResourceException("the database restarts");
             }

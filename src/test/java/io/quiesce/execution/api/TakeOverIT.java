@@ -91,10 +91,10 @@ class TakeOverIT extends EngineWithToldSteps {
         nodes.when("touch taken-over").prints("").when("cat taken-over").prints("");
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
-        String run = start("taken over", assignment -> {
-            assignment.runner().run(NODE, Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
-            assignment.runner().run(NODE, Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
-            return times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done();
+        String run = start("taken over", context -> {
+            context.runner().run(NODE, Command.read("look", "cat taken-over", Duration.ofSeconds(5)));
+            context.runner().run(NODE, Command.act("touch", "touch taken-over", Duration.ofSeconds(5)));
+            return times.incrementAndGet() == 1 ? hang.run(context) : Outcome.done();
         });
         hang.awaitBegun(1);
 
@@ -130,8 +130,7 @@ class TakeOverIT extends EngineWithToldSteps {
     void ownWorkFromBeforeARestartIsRepeatedAtOnce() {
         Hang hang = steps.hanging(Outcome.done());
         AtomicInteger times = new AtomicInteger();
-        String run =
-                start("restarted", assignment -> times.incrementAndGet() == 1 ? hang.run(assignment) : Outcome.done());
+        String run = start("restarted", context -> times.incrementAndGet() == 1 ? hang.run(context) : Outcome.done());
         hang.awaitBegun(1);
         set(run, OF_LIVING_ENGINE);
         hang.awaitInterrupted();
@@ -168,7 +167,7 @@ class TakeOverIT extends EngineWithToldSteps {
         AtomicInteger times = new AtomicInteger();
         String run = start(
                 "put off",
-                assignment -> times.incrementAndGet() == 1 ? Outcome.again(Duration.ofHours(1)) : Outcome.done());
+                context -> times.incrementAndGet() == 1 ? Outcome.again(Duration.ofHours(1)) : Outcome.done());
         await().atMost(PATIENCE)
                 .until(() -> times.get() == 1 && runs.workState(run).equals("QUEUED"));
 
@@ -184,7 +183,7 @@ class TakeOverIT extends EngineWithToldSteps {
         Hang late = steps.hanging(Outcome.done(Map.of("who", "the engine that was given up")));
         Hang hang = steps.hanging(Outcome.done(Map.of("who", "its successor")));
         AtomicInteger times = new AtomicInteger();
-        steps.tell("given up", assignment -> (times.incrementAndGet() == 1 ? late : hang).run(assignment));
+        steps.tell("given up", context -> (times.incrementAndGet() == 1 ? late : hang).run(context));
         String run = runs.start(Diagrams.stepThenTask("givenUp"), "given up");
         late.awaitBegun(1);
         set(run, OF_DEAD_ENGINE);
@@ -202,9 +201,9 @@ class TakeOverIT extends EngineWithToldSteps {
     @Test
     void aStepSendsNoCommandAfterAnotherEngineTookItOver() {
         nodes.when("touch too late").prints("");
-        String run = start("too late", assignment -> {
-            set(assignment.runId(), OF_LIVING_ENGINE);
-            assignment.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
+        String run = start("too late", context -> {
+            set(context.runId(), OF_LIVING_ENGINE);
+            context.runner().run(NODE, Command.act("touch", "touch too late", Duration.ofSeconds(5)));
             return Outcome.done();
         });
         await().atMost(PATIENCE).until(() -> steps.asked("too late").size() == 1);
@@ -230,8 +229,8 @@ class TakeOverIT extends EngineWithToldSteps {
                 entry("machine", () -> machines.keep(stale, "test-ovs", List.of(new NodeMachine("n1", "id", "name")))),
                 entry("power_before", () -> controllers.keepBefore(stale, Map.of("n1", "ON"))));
         Map<String, String> refused = new ConcurrentHashMap<>();
-        String run = start("writes too late", assignment -> {
-            stale = assignment.runId();
+        String run = start("writes too late", context -> {
+            stale = context.runId();
             set(stale, OF_LIVING_ENGINE);
             writes.forEach((table, write) -> refused.put(table, outcome(write)));
             transcript.note(stale, "the end of the step");
@@ -251,8 +250,8 @@ class TakeOverIT extends EngineWithToldSteps {
     @Test
     void aTakeOverDuringAWriteRollsTheWriteBack() {
         AtomicReference<String> outcome = new AtomicReference<>("");
-        String run = start("stands still", assignment -> {
-            String runId = assignment.runId();
+        String run = start("stands still", context -> {
+            String runId = context.runId();
             memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> "what was true");
             outcome.set(outcome(() -> memos.change(MemoKind.SHUTDOWN, runId, "test-ovs", "", before -> {
                 // another thread, since this one is within the transaction of the write
@@ -273,8 +272,8 @@ class TakeOverIT extends EngineWithToldSteps {
     @Test
     void anApprovalOfAnEngineThatWasGivenUpIsNoneOfItsSuccessorsPlan() {
         AtomicReference<String> outcome = new AtomicReference<>("");
-        String run = start("approves too late", assignment -> {
-            String runId = assignment.runId();
+        String run = start("approves too late", context -> {
+            String runId = context.runId();
             set(runId, OF_LIVING_ENGINE);
             CompletableFuture.runAsync(() -> plans.keep(runId, "test-ovs", "new", "what has changed", "survey"))
                     .join();
@@ -306,11 +305,11 @@ class TakeOverIT extends EngineWithToldSteps {
     @Test
     void aCancelledStepMayStillWriteANote() {
         Hang hang = steps.hanging(Outcome.done());
-        String run = start("says so", assignment -> {
-            Outcome outcome = hang.run(assignment);
+        String run = start("says so", context -> {
+            Outcome outcome = hang.run(context);
             // an interrupted thread gets no connection
             Thread.interrupted();
-            transcript.note(assignment.runId(), "this was done before it was cancelled");
+            transcript.note(context.runId(), "this was done before it was cancelled");
             return outcome;
         });
         hang.awaitBegun(1);
@@ -323,7 +322,7 @@ class TakeOverIT extends EngineWithToldSteps {
 
     @Test
     void aStepWaitsUntilAnotherLivingEngineHasLeftWhatWasCancelled() {
-        steps.tell("after another", assignment -> Outcome.done());
+        steps.tell("after another", context -> Outcome.done());
         String run = runs.start(
                 step(Bpmn.createExecutableProcess("afterAnother").startEvent().userTask("Task_Before"), "Task_Step")
                         .endEvent()
@@ -357,16 +356,15 @@ class TakeOverIT extends EngineWithToldSteps {
         Hang hang = steps.hanging(Outcome.done());
         List<Named> before = new CopyOnWriteArrayList<>();
         List<Named> stopped = new CopyOnWriteArrayList<>();
-        steps.tell("overtaken", assignment -> {
-            if (assignment.step().equals("Task_Next")) {
+        steps.tell("overtaken", context -> {
+            if (context.step().equals("Task_Next")) {
                 stopped.addAll(nodes.stopped());
                 return Outcome.done();
             }
             before.addAll(nodes.stopped());
-            List.of("heard", "overtaken")
-                    .forEach(what ->
-                            assignment.runner().run(NODE, Command.act(what, "touch " + what, Duration.ofSeconds(5))));
-            return hang.run(assignment);
+            List.of("heard", "overtaken").forEach(what -> context.runner()
+                    .run(NODE, Command.act(what, "touch " + what, Duration.ofSeconds(5))));
+            return hang.run(context);
         });
         var subProcess = Bpmn.createExecutableProcess("overtaken")
                 .startEvent()
@@ -417,11 +415,11 @@ class TakeOverIT extends EngineWithToldSteps {
     void actsOfEarlierRoundsAreForgottenWhenTheWorkIsOver() {
         nodes.when("touch first-round").prints("");
         Target node = new Target("test-ovs", "n2");
-        String run = start("rounds", assignment -> {
-            if (assignment.round() > 0) {
+        String run = start("rounds", context -> {
+            if (context.round() > 0) {
                 return Outcome.done();
             }
-            assignment.runner().run(node, Command.act("touch", "touch first-round", Duration.ofSeconds(5)));
+            context.runner().run(node, Command.act("touch", "touch first-round", Duration.ofSeconds(5)));
             return Outcome.again(Duration.ofMillis(50));
         });
         runs.awaitOver(run);

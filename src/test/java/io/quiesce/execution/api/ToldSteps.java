@@ -15,7 +15,7 @@ public final class ToldSteps implements Step {
     private final Map<String, Step> told = new ConcurrentHashMap<>();
     private final Map<String, Consumer<DelegateExecution>> toldDelegates = new ConcurrentHashMap<>();
     private final Queue<Hang> hangs = new ConcurrentLinkedQueue<>();
-    private final Map<String, List<Assignment>> done = new ConcurrentHashMap<>();
+    private final Map<String, List<StepContext>> done = new ConcurrentHashMap<>();
 
     /** A step that hangs until it is let go, at the latest by {@link #letAllGo}. */
     public Hang hanging(Outcome outcome) {
@@ -40,20 +40,20 @@ public final class ToldSteps implements Step {
         toldDelegates.put(script, delegate);
     }
 
-    /** Returns the assignments that the step has received for this script. */
-    public List<Assignment> asked(String script) {
+    /** Returns the contexts that the step has received for this script. */
+    public List<StepContext> asked(String script) {
         return List.copyOf(done.getOrDefault(script, List.of()));
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String script = assignment.input("script");
+    public Outcome run(StepContext context) {
+        String script = context.input("script");
         Step step = told.get(script);
-        done.computeIfAbsent(script, key -> new CopyOnWriteArrayList<>()).add(assignment);
+        done.computeIfAbsent(script, key -> new CopyOnWriteArrayList<>()).add(context);
         if (step == null) {
             throw new IllegalStateException("nobody told what to do for " + script);
         }
-        return step.run(assignment);
+        return step.run(context);
     }
 
     public void delegate(DelegateExecution execution) {

@@ -259,7 +259,7 @@ class NoticesIT {
     @Test
     void tellsOperatorsOfAStepThatIsStuckAndThatItGoesOn() {
         AtomicBoolean mended = new AtomicBoolean();
-        steps.tell("is stuck", assignment -> {
+        steps.tell("is stuck", context -> {
             if (mended.get()) {
                 return Outcome.done();
             }

@@ -58,7 +58,7 @@ class StuckRunIT extends WithPages {
     @Test
     void aBrokenStepIsDoneAgainWhenAnOperatorAsksForIt() {
         AtomicBoolean mended = new AtomicBoolean();
-        steps.tell("breaks once", assignment -> {
+        steps.tell("breaks once", context -> {
             if (mended.getAndSet(true)) {
                 return Outcome.done();
             }

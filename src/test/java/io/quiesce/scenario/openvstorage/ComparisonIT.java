@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
 import io.quiesce.command.CommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.lease.Plans;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.vms.MachineToStart;
@@ -48,6 +49,9 @@ class ComparisonIT extends ScenarioIT {
 
     @Autowired
     Plans plans;
+
+    @Autowired
+    StepServices stepServices;
 
     @Autowired
     RuntimeService runtime;
@@ -113,7 +117,7 @@ class ComparisonIT extends ScenarioIT {
         CommandRunner runner = transcript.runner(
                 wire, new Origin(run.id(), UUID.randomUUID().toString(), step, "operator"), () -> true);
         return (Outcome.Done) compareWithBefore.run(
-                new Assignment(run.id(), "work", step, "operator", Map.of(), 0, Instant.now(), runner));
+                new StepContext(run.id(), "work", step, "operator", Map.of(), 0, Instant.now(), runner, stepServices));
     }
 
     @Test

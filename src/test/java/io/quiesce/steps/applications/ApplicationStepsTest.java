@@ -17,6 +17,7 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.ScriptedCommandRunner.Asked;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.hosts.ApprovedRun;
 import io.quiesce.steps.support.HaltedApplication;
@@ -44,7 +45,11 @@ class ApplicationStepsTest {
     }
 
     private ApplicationRounds rounds(Duration later) {
-        return new ApplicationRounds(tries.changes(later), run.settings, run.fanOut, StepTries.clock(later));
+        return new ApplicationRounds(tries.changes(later), run.settings);
+    }
+
+    private StepContext context(String attempt, Duration later) {
+        return tries.context(attempt, run.services(StepTries.clock(later)));
     }
 
     private HaltApplications haltStep(Duration later) {
@@ -52,11 +57,11 @@ class ApplicationStepsTest {
     }
 
     private Outcome halt(String attempt, Duration later) {
-        return haltStep(later).run(tries.assignment(attempt));
+        return haltStep(later).run(context(attempt, later));
     }
 
     private Outcome start(String attempt, Duration later) {
-        return new StartApplications(run.plans, run.nodes, run.records, rounds(later)).run(tries.assignment(attempt));
+        return new StartApplications(run.plans, run.nodes, run.records, rounds(later)).run(context(attempt, later));
     }
 
     private static Failure failure(Outcome outcome) {

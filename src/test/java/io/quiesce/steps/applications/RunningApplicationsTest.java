@@ -14,7 +14,7 @@ class RunningApplicationsTest {
     private final ApprovedRun run = new ApprovedRun();
 
     private List<Finding> findings(String... nodes) {
-        return new RunningApplications(run.fanOut).findings(run.nodes.scope(ApprovedRun.ID), List.of(nodes), run.hosts);
+        return new RunningApplications(run.fanOut).findings(run.scope(), List.of(nodes), run.hosts);
     }
 
     @Test

@@ -15,11 +15,12 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureAssert;
 import io.quiesce.execution.api.InputCheck;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -108,7 +109,7 @@ class CommandOrderTest {
     @Test
     void refusesAnEmptyOrMissingNodeSelector() {
         refusal(Map.of("nodes", "")).hasReason(NO_NODE_SELECTED);
-        assertThatRefusal(() -> CommandOrderReader.read(assignment(Map.of("command", "true")), whole(OVS), Map.of()))
+        assertThatRefusal(() -> CommandOrderReader.read(context(Map.of("command", "true")), whole(OVS), Map.of()))
                 .hasReason(NO_NODE_SELECTED);
     }
 
@@ -116,7 +117,7 @@ class CommandOrderTest {
     void nodeIsTheOneThatTheRunIsAbout() {
         assertThat(order(Map.of("nodes", "node")).targets()).containsExactly(new Target("ovs", "ovs-e1"));
         assertThatRefusal(() -> CommandOrderReader.read(
-                        assignment(Map.of("command", "true", "nodes", "node")), whole(OVS), Map.of()))
+                        context(Map.of("command", "true", "nodes", "node")), whole(OVS), Map.of()))
                 .hasReason(NO_NODE_SELECTED)
                 .mentions("'ovs'");
     }
@@ -346,11 +347,20 @@ class CommandOrderTest {
     private CommandOrder order(Map<String, String> inputs) {
         Map<String, String> all = new HashMap<>(Map.of("nodes", "master", "command", "sync-state --brief"));
         all.putAll(inputs);
-        return CommandOrderReader.read(assignment(all), PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")), values);
+        return CommandOrderReader.read(context(all), PlanFixtures.scope(OVS, Map.of("node", "ovs-e1")), values);
     }
 
-    private static Assignment assignment(Map<String, String> inputs) {
-        return new Assignment("run", "work", "Task_X", "anna", inputs, 0, Instant.EPOCH, new ScriptedCommandRunner());
+    private static StepContext context(Map<String, String> inputs) {
+        return new StepContext(
+                "run",
+                "work",
+                "Task_X",
+                "anna",
+                inputs,
+                0,
+                Instant.EPOCH,
+                new ScriptedCommandRunner(),
+                ServicesForSteps.BARE);
     }
 
     private static Node node(String name, Role role) {

@@ -11,9 +11,9 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.steps.command.CommandTurns.Round;
 import io.quiesce.steps.support.CommandProgress;
@@ -50,12 +50,11 @@ class CommandRetriesTest {
     /** One visit of the task, in which each round takes longer than the timeout. */
     private Round visit() {
         String work = "work " + ++visits;
-        Assignment assignment = new Assignment(
-                CommandsInMemory.RUN, work, "Task_Go", "olga", inputs, 0, Instant.EPOCH, commands.runner(nodes, work));
+        CommandRunner runner = commands.runner(nodes, work);
         int hours = 0;
         Round round;
         do {
-            round = commands.next(assignment, Duration.ofHours(++hours));
+            round = commands.next(work, inputs, runner, Duration.ofHours(++hours));
         } while (round.again().isPresent());
         commands.runner(nodes, work).forgetActs();
         return round;

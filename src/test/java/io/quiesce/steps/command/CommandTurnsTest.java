@@ -15,11 +15,9 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.steps.command.CommandTurns.Round;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +44,7 @@ class CommandTurnsTest {
         for (int i = 0; i < inputs.length; i += 2) {
             all.put(inputs[i], inputs[i + 1]);
         }
-        Assignment assignment =
-                new Assignment("run of test-ovs", work, "Task_Go", "olga", all, 0, Instant.EPOCH, nodes);
-        return commands.next(assignment, waited);
+        return commands.next(work, all, nodes, waited);
     }
 
     private Round next(String... inputs) {

@@ -1,10 +1,10 @@
 package io.quiesce.steps.command;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.execution.HeldActs;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.steps.plan.PlanFixtures;
@@ -59,14 +59,22 @@ final class CommandsInMemory {
     }
 
     /** Takes one round, this long after {@link Instant#EPOCH}. */
-    CommandTurns.Round next(Assignment assignment, Duration waited) {
+    CommandTurns.Round next(String workId, Map<String, String> inputs, CommandRunner runner, Duration waited) {
         Clock clock = Clock.fixed(Instant.EPOCH.plus(waited), ZoneOffset.UTC);
+        StepContext context = new StepContext(
+                RUN,
+                workId,
+                "Task_Go",
+                "olga",
+                inputs,
+                0,
+                Instant.EPOCH,
+                runner,
+                ServicesForSteps.of(transcript, clock));
         HeldActs held = new HeldActs(jdbc, transcript);
-        CommandRetries retries = new CommandRetries(values, held, decisions, transcript, clock);
-        CommandOrder order =
-                CommandOrderReader.read(assignment, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
-        return new CommandTurns(values, retries, new FanOut(Runnable::run, 1), transcript, clock)
-                .next(assignment, order);
+        CommandRetries retries = new CommandRetries(values, held, decisions);
+        CommandOrder order = CommandOrderReader.read(context, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
+        return new CommandTurns(values, retries).next(context, order);
     }
 
     /** The runner of one piece of work, which gives commands their full ids. */

@@ -18,9 +18,10 @@ import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.ScriptedCommandRunner.Asked;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.ToldSteps;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
-import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ class RunCommandIT {
     RunValues values;
 
     @Autowired
-    ChosenNodes chosen;
+    Inventory inventory;
 
     private final List<String> started = new ArrayList<>();
 
@@ -246,7 +247,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, "Task_After");
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("0 3 4");
-        assertThat(values.of(chosen.scope(run))).containsEntry("osds", List.of("0", "3 4"));
+        assertThat(values.of(scope(run))).containsEntry("osds", List.of("0", "3 4"));
         assertThat(asked("count --json"))
                 .extracting(asked -> asked.target().node())
                 .containsExactly("n1", "n2");
@@ -263,7 +264,7 @@ class RunCommandIT {
 
         runs.awaitTask(run, next);
         assertThat(runtime.getVariable(run, "osds")).isEqualTo("");
-        assertThat(values.of(chosen.scope(run))).containsEntry("osds", List.of());
+        assertThat(values.of(scope(run))).containsEntry("osds", List.of());
     }
 
     @Test
@@ -434,5 +435,10 @@ class RunCommandIT {
         String run = runs.start(diagram, SCRIPT, variables);
         started.add(run);
         return run;
+    }
+
+    private RunScope scope(String run) {
+        Lease lease = leases.ofRun(run);
+        return new RunScope(lease, inventory.require(lease.cluster()));
     }
 }

@@ -4,24 +4,27 @@ import io.quiesce.basics.Json;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.DrawnActs;
 import io.quiesce.steps.plan.PlanFixtures;
-import io.quiesce.steps.plan.Surveyed;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.transcript.Decisions;
@@ -60,7 +63,7 @@ public final class ApprovedRun {
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     public final Inventory inventory = inventory();
     public final Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
-    public final ChosenNodes nodes = new ChosenNodes(kept.leases(), inventory, decisions);
+    public final ChosenNodes nodes = new ChosenNodes(decisions);
     public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});
     public final OwnControllers controllers = new OwnControllers(
@@ -70,8 +73,7 @@ public final class ApprovedRun {
             kept.leases(),
             kept.transcript());
     public final Reboots reboots = new Reboots(kept.boots(), kept.machines(), decisions, fanOut);
-    public final PowerWait power =
-            new PowerWait(presenceProbe, controllers, reboots, settings, kept.transcript(), Clock.systemUTC());
+    public final PowerWait power = new PowerWait(presenceProbe, controllers, reboots, settings);
     public final AnyPlan plans = plans();
 
     private String lastFailed = "";
@@ -101,15 +103,24 @@ public final class ApprovedRun {
     }
 
     /** A step that is for all nodes of the cluster. */
-    public Assignment assignment(Instant since) {
+    public StepContext context(Instant since) {
         Origin origin = new Origin(ID, "work", "Task_Step", "olga");
         CommandRunner runner = kept.transcript().runner(hosts, origin, () -> true);
-        return new Assignment(ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner);
+        return new StepContext(
+                ID, "work", "Task_Step", "olga", Map.of("nodes", "all"), 0, since, runner, services(Clock.systemUTC()));
+    }
+
+    public StepServices services(Clock clock) {
+        return ServicesForSteps.of(kept.leases(), inventory, kept.transcript(), clock);
+    }
+
+    public RunScope scope() {
+        return RunScope.of(context(Instant.now()));
     }
 
     public Outcome.Failed fails(Step step) {
         lastFailed = Step.beanOf(step.getClass());
-        return (Outcome.Failed) step.run(assignment(Instant.now()));
+        return (Outcome.Failed) step.run(context(Instant.now()));
     }
 
     /** Records a person's decision to skip a failure of the step that failed last. */

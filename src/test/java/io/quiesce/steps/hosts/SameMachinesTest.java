@@ -14,11 +14,11 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.SeenMachine;
@@ -44,7 +44,7 @@ class SameMachinesTest {
     @Described(name = "Change", text = "A step whose failure leads to a person.")
     private final class Asking implements Step {
         @Override
-        public Outcome run(Assignment assignment) {
+        public Outcome run(StepContext context) {
             return Outcome.done();
         }
     }
@@ -64,7 +64,7 @@ class SameMachinesTest {
                 .map(node -> new SeenMachine(new NodeMachine(node, "id-" + node, node), bootId))
                 .toList();
         new RunMachines(run.kept.machines(), run.kept.locks(), run.kept.boots(), run.inventory)
-                .keep(ID, run.nodes.scope(ID), seen);
+                .keep(ID, run.scope(), seen);
         run.kept.machines().approve(ID);
     }
 
@@ -76,7 +76,7 @@ class SameMachinesTest {
     private CommandRunner guarded(Step step, Instant since) {
         return new SameMachines(
                         run.kept.machines(), run.kept.locks(), run.reboots, run.kept.plans(), run.kept.transcript())
-                .guarded(run.assignment(since), step);
+                .guarded(run.context(since), step);
     }
 
     private CommandRunner newStep() {
@@ -260,10 +260,10 @@ class SameMachinesTest {
     @Test
     void aNodeThatTheRunWaitsForMayBootOnce() {
         run.hosts.when("p1", "true").isNotStarted(Reason.UNREACHABLE);
-        run.power.notUpYet(run.assignment(Instant.now()), List.of(P1));
+        run.power.notUpYet(run.context(Instant.now()), List.of(P1));
         run.hosts.when("p1", "true").prints("");
         boot(P1, "switched on by hand");
-        run.power.notUpYet(run.assignment(Instant.now()), List.of(P1));
+        run.power.notUpYet(run.context(Instant.now()), List.of(P1));
 
         assertThat(run.kept.boots().of(ID, "p1").orElseThrow().id()).isEqualTo("switched on by hand");
         boot(P1, "crashed");
@@ -290,7 +290,7 @@ class SameMachinesTest {
     @Test
     void aStepThatCannotAskGoesOnAndLeavesTheQuestionToTheNext() {
         boot(P1, "second");
-        Step cleanUp = assignment -> Outcome.done();
+        Step cleanUp = context -> Outcome.done();
 
         assertThat(send(guarded(cleanUp, Instant.now()), P1, CHANGE)).isInstanceOf(Exited.class);
         asks(newStep(), P1);

@@ -13,10 +13,11 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.plan.StepKind;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.command.RunCommand;
@@ -182,7 +183,7 @@ class ApprovalGuardIT {
         run.awaitTask(APPROVE);
         ScriptedCommandRunner hosts = new ScriptedCommandRunner().when(".*").prints("");
         Duration deadline = Duration.ofSeconds(1);
-        CommandRunner anyStep = guarded(assignment -> Outcome.done(), "Task_Any", Map.of(), hosts);
+        CommandRunner anyStep = guarded(context -> Outcome.done(), "Task_Any", Map.of(), hosts);
 
         for (Command change : List.of(
                 Command.act("a", "stop", deadline),
@@ -216,7 +217,8 @@ class ApprovalGuardIT {
     }
 
     private CommandRunner guarded(Step step, String task, Map<String, String> inputs, CommandRunner hosts) {
-        Assignment assignment = new Assignment(run.id(), "work", task, "olga", inputs, 0, Instant.now(), hosts);
-        return beans.getBean(ApprovalGuard.class).guarded(assignment, step);
+        StepContext context = new StepContext(
+                run.id(), "work", task, "olga", inputs, 0, Instant.now(), hosts, beans.getBean(StepServices.class));
+        return beans.getBean(ApprovalGuard.class).guarded(context, step);
     }
 }

@@ -213,7 +213,7 @@ class ConsentIT {
     }
 
     private void startDrain(List<DrainRow> rows) {
-        told.tell(SCRIPT, assignment -> drains.sampled(assignment, "guests", "guests", rows));
+        told.tell(SCRIPT, context -> drains.sampled(context, "guests", "guests", rows));
         run = runs.start(forceBehind(step(start()), "destroy").endEvent().done(), SCRIPT);
     }
 
@@ -249,7 +249,7 @@ class ConsentIT {
         Failure failure = Failure.of(NO_ANSWER, "Any label", "It broke.")
                 .onNodes(List.of("n1", "n2"))
                 .withUnclear(List.of("n2"));
-        told.tell(SCRIPT, assignment -> Outcome.failed(failure));
+        told.tell(SCRIPT, context -> Outcome.failed(failure));
         var failed = step(before).boundaryEvent().error(Failure.CODE);
         return ask(failed, "Task_Failed", "resolve-failure", "retry,skip", "")
                 .endEvent()

@@ -166,7 +166,7 @@ class RetryOnceMendedIT {
     }
 
     private void start(Failure failure, String choices) {
-        told.tell(SCRIPT, assignment -> Outcome.failed(failure));
+        told.tell(SCRIPT, context -> Outcome.failed(failure));
         told.tellDelegate(SCRIPT, execution -> {
             String runId = execution.getProcessInstanceId();
             leases.take(new Lease("test-ovs", runId, "fails", "anna", "a test", Map.of(), Instant.now()));

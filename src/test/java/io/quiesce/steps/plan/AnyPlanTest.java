@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
@@ -73,7 +74,9 @@ class AnyPlanTest {
     private void require(String step, String line) {
         Map<String, String> inputs = inputs(line, "yes", "");
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
-        any.require(new Assignment(RUN, "work", step, "olga", inputs, 0, Instant.EPOCH, hosts), "runCommand");
+        any.require(
+                new StepContext(RUN, "work", step, "olga", inputs, 0, Instant.EPOCH, hosts, ServicesForSteps.BARE),
+                "runCommand");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.SampleCode;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanChange;
 import io.quiesce.steps.hosts.HostCode;
 import java.util.List;

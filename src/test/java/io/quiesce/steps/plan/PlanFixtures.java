@@ -1,8 +1,8 @@
 package io.quiesce.steps.plan;
 
 import io.quiesce.Stacks;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.inventory.Cluster;
@@ -10,6 +10,7 @@ import io.quiesce.inventory.yaml.InventoryFile;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.support.RunScope;
@@ -38,7 +39,7 @@ public final class PlanFixtures {
     /** A survey that only names the type of its plan. Its bean would be called {@code look}. */
     public record Look(Class<? extends Surveyed> plan) implements PlanSurvey {
         @Override
-        public Outcome run(Assignment assignment) {
+        public Outcome run(StepContext context) {
             return Outcome.done();
         }
     }

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
@@ -59,8 +60,17 @@ class ReleasedPlanTest {
         plans.approve(RUN, "olga");
     }
 
-    private static Assignment at(String task, Map<String, String> inputs) {
-        return new Assignment(RUN, "work", task, "olga", inputs, 0, Instant.EPOCH, new ScriptedCommandRunner());
+    private static StepContext at(String task, Map<String, String> inputs) {
+        return new StepContext(
+                RUN,
+                "work",
+                task,
+                "olga",
+                inputs,
+                0,
+                Instant.EPOCH,
+                new ScriptedCommandRunner(),
+                ServicesForSteps.BARE);
     }
 
     @Test

@@ -6,8 +6,9 @@ import static io.quiesce.steps.support.StepFailureReason.PLAN_OUTDATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
@@ -34,9 +35,6 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 class RenewOldPlanTest {
 
-    private static final Assignment RUN =
-            new Assignment("run", "work", "step", "olga", Map.of(), 0, Instant.EPOCH, new ScriptedCommandRunner());
-
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private Instant now = Instant.EPOCH;
@@ -49,6 +47,16 @@ class RenewOldPlanTest {
     private final ApprovedPlan approved = new ApprovedPlan(null, plans, null, (run, given) -> this.drawn);
 
     private final Look look = new Look();
+    private final StepContext context = new StepContext(
+            "run",
+            "work",
+            "step",
+            "olga",
+            Map.of(),
+            0,
+            Instant.EPOCH,
+            new ScriptedCommandRunner(),
+            ServicesForSteps.of(new Transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
 
     /** The acts that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;
@@ -67,7 +75,7 @@ class RenewOldPlanTest {
         }
 
         @Override
-        public Outcome run(Assignment assignment) {
+        public Outcome run(StepContext context) {
             times++;
             List<NodeMachine> seen = List.of(new NodeMachine("e1", id, "e1"));
             machines.keep("run", "ovs", seen);
@@ -79,14 +87,8 @@ class RenewOldPlanTest {
 
     @BeforeEach
     void aPersonApprovesAPlan() {
-        step = new RenewOldPlan(
-                plans,
-                machines,
-                Map.of("look", look),
-                new PlanSettings(Duration.ofMinutes(15)),
-                new Transcript(jdbc, new DataSourceTransactionManager(database), clock),
-                clock);
-        look.run(RUN);
+        step = new RenewOldPlan(plans, machines, Map.of("look", look), new PlanSettings(Duration.ofMinutes(15)));
+        look.run(context);
         approve("olga");
     }
 
@@ -115,7 +117,7 @@ class RenewOldPlanTest {
     void aRecentPlanPassesWithoutANewSurvey() {
         later(14);
 
-        assertThat(step.run(RUN)).isEqualTo(Outcome.done());
+        assertThat(step.run(context)).isEqualTo(Outcome.done());
         assertThat(look.times).isEqualTo(1);
         assertThat(notes()).isEmpty();
     }
@@ -124,14 +126,14 @@ class RenewOldPlanTest {
     void aPlanThatNobodyApprovedDoesNotPass() {
         jdbc.sql("update plan set approved_by = null").update();
 
-        assertThatFailure(step.run(RUN)).hasReason(PLAN_NOT_APPROVED);
+        assertThatFailure(step.run(context)).hasReason(PLAN_NOT_APPROVED);
     }
 
     @Test
     void anOldPlanThatStillHoldsKeepsItsApproval() {
         later(15);
 
-        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
         assertThat(look.times).isEqualTo(2);
         assertThat(approvedBy()).isEqualTo("olga");
         assertThat(notes()).singleElement().asString().endsWith("The plan still holds.");
@@ -142,7 +144,7 @@ class RenewOldPlanTest {
         later(20);
         look.machine = "mail";
 
-        Outcome.Failed failed = (Outcome.Failed) step.run(RUN);
+        Outcome.Failed failed = (Outcome.Failed) step.run(context);
 
         assertThatFailure(failed).hasReason(PLAN_OUTDATED);
         assertThat(failed.mayPass()).isFalse();
@@ -159,7 +161,7 @@ class RenewOldPlanTest {
         assertThat(approvedBy()).isNull();
 
         approve("bert");
-        assertThat(step.run(RUN)).as("it is young now").isEqualTo(Outcome.done());
+        assertThat(step.run(context)).as("it is young now").isEqualTo(Outcome.done());
         assertThat(approvedBy()).isEqualTo("bert");
     }
 
@@ -170,7 +172,7 @@ class RenewOldPlanTest {
                 List.of(new DrawnRow("x/Task_Tell", "Tell", List.of("e1"), "all", "tell all", "", false, "")),
                 List.of());
 
-        Outcome.Failed failed = (Outcome.Failed) step.run(RUN);
+        Outcome.Failed failed = (Outcome.Failed) step.run(context);
 
         assertThat(String.valueOf(failed.learned().shown().get("planView")))
                 .contains("will be done too", "Tell: tell all");
@@ -181,12 +183,12 @@ class RenewOldPlanTest {
     void comparesWithTheSamePlanAfterTheEngineWasKilled() {
         later(20);
         look.machine = "mail";
-        look.run(RUN);
+        look.run(context);
 
-        assertThat(step.run(RUN)).isInstanceOf(Outcome.Failed.class);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
 
         look.machine = "web";
-        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
         assertThat(approvedBy()).isEqualTo("olga");
     }
 
@@ -209,11 +211,11 @@ class RenewOldPlanTest {
         later(20);
         look.id = "id-2";
 
-        assertThat(step.run(RUN)).isInstanceOf(Outcome.Failed.class);
-        assertThat(step.run(RUN)).as("after a crash").isInstanceOf(Outcome.Failed.class);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Failed.class);
+        assertThat(step.run(context)).as("after a crash").isInstanceOf(Outcome.Failed.class);
 
         approve("bert");
         later(20);
-        assertThat(step.run(RUN)).isInstanceOf(Outcome.Done.class);
+        assertThat(step.run(context)).isInstanceOf(Outcome.Done.class);
     }
 }

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.lease.MachinesInMemory;
 import io.quiesce.lease.NodeMachine;
@@ -49,7 +49,7 @@ class HostStepsTest {
         }
 
         @Override
-        public Optional<Failure> owedBeforeOff(Assignment assignment, Collection<Target> going) {
+        public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
             return Optional.of(Failure.of(FLUSH_UNFINISHED, "Power off nodes", "A volume is not flushed.")
                     .withObjects(List.of("vp/a")));
         }
@@ -67,12 +67,11 @@ class HostStepsTest {
                         run.presenceProbe,
                         run.kept.transcript(),
                         run.decisions,
-                        new EngineHost(folder.resolve("machine-id")),
-                        run.fanOut));
+                        new EngineHost(folder.resolve("machine-id"))));
     }
 
     private Outcome waitUntilOff() {
-        return new WaitUntilHostsAreOff(run.nodes, run.records, run.power).run(run.assignment(Instant.now()));
+        return new WaitUntilHostsAreOff(run.nodes, run.records, run.power).run(run.context(Instant.now()));
     }
 
     private void approved(NodeMachine... seen) {
@@ -124,7 +123,7 @@ class HostStepsTest {
         run.skip(failure);
 
         assertThat(failure.objects()).containsExactly("p1", "p2");
-        assertThat(shutDown().run(run.assignment(Instant.now()))).isEqualTo(Outcome.done());
+        assertThat(shutDown().run(run.context(Instant.now()))).isEqualTo(Outcome.done());
         assertThat(run.hosts.lines()).isEmpty();
     }
 
@@ -133,17 +132,15 @@ class HostStepsTest {
         SwitchOnHosts switchOn = new SwitchOnHosts(
                 run.plans,
                 run.nodes,
-                new SwitchOnRequest(run.inventory, run.presenceProbe, run.controllers, run.fanOut, run.reboots),
-                run.records,
-                run.kept.transcript());
+                new SwitchOnRequest(run.presenceProbe, run.controllers, run.reboots),
+                run.records);
         run.records.wentOff(ID, "p2");
         run.hosts.when("p1", "true").prints("").when("p2", "true").isNotStarted(Reason.UNREACHABLE);
 
         run.skip(run.fails(switchOn).failure());
 
-        assertThat(switchOn.run(run.assignment(Instant.now()))).isEqualTo(Outcome.done());
-        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, Clock.systemUTC(), run.power)
-                        .run(run.assignment(Instant.now())))
+        assertThat(switchOn.run(run.context(Instant.now()))).isEqualTo(Outcome.done());
+        assertThat(new WaitUntilHostsAnswer(run.nodes, run.records, run.power).run(run.context(Instant.now())))
                 .isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
         assertThat(run.records.off(ID))
                 .as("hosts that need not be shut down again")

@@ -15,7 +15,6 @@ import io.quiesce.inventory.SecretSource;
 import io.quiesce.steps.hosts.ApprovedRun;
 import io.quiesce.steps.hosts.PresenceProbe;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -47,10 +46,9 @@ class PowerWaitTest {
                 List.of(),
                 List.of())));
         PresenceProbe presenceProbe = new PresenceProbe(run.fanOut, withBmcs, (target, presence) -> {});
-        PowerWait power = new PowerWait(
-                presenceProbe, run.controllers, run.reboots, run.settings, run.kept.transcript(), Clock.systemUTC());
+        PowerWait power = new PowerWait(presenceProbe, run.controllers, run.reboots, run.settings);
         return new WaitUntilHostsAreOff(run.nodes, run.records, power)
-                .run(run.assignment(Instant.now().minus(waited)));
+                .run(run.context(Instant.now().minus(waited)));
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quiesce.execution.api.ApprovedPlans;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.catalogue.StepCatalogue;
@@ -15,6 +16,7 @@ import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.steps.command.ActByCommand;
 import io.quiesce.steps.lifecycle.OurRunbooks;
+import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.SharedSteps;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -261,6 +263,8 @@ class StepDescriptionsTest {
                         .forEach(call -> called.add(name(call.getTargetOwner(), call.getName())));
             }
         }
+        // a step reaches its approved plan through this interface
+        calls.get(ApprovedPlans.class.getName() + "#of").add(ApprovedPlan.class.getName() + "#of");
         return calls;
     }
 

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.volumes.Volume;
@@ -40,16 +40,16 @@ public final class BeginFlush implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
         if (isRetry(records.of(runId), decisions.latestAbout(runId, FlushPhase.STEPS))) {
-            Outcome removed = phase.run(assignment, name(), Volumes::end, ended -> Outcome.done());
+            Outcome removed = phase.run(context, name(), Volumes::end, ended -> Outcome.done());
             if (!(removed instanceof Outcome.Done)) {
                 return removed;
             }
         }
         records.change(runId, record -> record.withFlushed(true));
-        return phase.run(assignment, name(), Volumes::begin, begun -> {
+        return phase.run(context, name(), Volumes::begin, begun -> {
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {
                 return Outcome.done();

@@ -1,14 +1,13 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.Volumes;
-import io.quiesce.transcript.Transcript;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -23,31 +22,29 @@ public final class DeleteSnapshots implements Step {
     private final FlushPhase phase;
     private final ShutdownRecords records;
     private final FlushConsents consents;
-    private final Transcript transcript;
 
-    DeleteSnapshots(FlushPhase phase, ShutdownRecords records, FlushConsents consents, Transcript transcript) {
+    DeleteSnapshots(FlushPhase phase, ShutdownRecords records, FlushConsents consents) {
         this.phase = phase;
         this.records = records;
         this.consents = consents;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        if (consents.isCutShortBeyondConsent(assignment.runId())) {
+    public Outcome run(StepContext context) {
+        if (consents.isCutShortBeyondConsent(context.runId())) {
             // the power-off would refuse as well, but from there no way leads back to the flush
             return Outcome.failed(FlushSentences.beyondConsent(name()));
         }
-        return phase.run(assignment, name(), Volumes::end, ended -> {
+        return phase.run(context, name(), Volumes::end, ended -> {
             List<Volume> left = ended.sample().unflushedVolumes(ended.leftOut());
             if (!left.isEmpty()) {
                 // another try may delete them
                 return Outcome.disturbed(FlushSentences.undeleted(name(), ended, left));
             }
             // a node can be silent here only if people left it out
-            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(assignment.runId()))
-                    .forEach(text -> transcript.note(assignment.runId(), text));
-            records.change(assignment.runId(), record -> record.withFlushed(false));
+            FlushSentences.snapshotsOnSilentNodes(ended.sample(), LeftoverNames.snapshot(context.runId()))
+                    .forEach(context::note);
+            records.change(context.runId(), record -> record.withFlushed(false));
             return Outcome.done();
         });
     }

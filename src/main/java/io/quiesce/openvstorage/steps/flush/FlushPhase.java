@@ -1,12 +1,11 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
@@ -15,7 +14,6 @@ import io.quiesce.openvstorage.volumes.VPoolAccess;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.openvstorage.volumes.Volumes;
-import io.quiesce.steps.plan.ApprovedPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,14 +29,10 @@ final class FlushPhase {
     static final Set<String> STEPS =
             Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class), Step.beanOf(DeleteSnapshots.class));
 
-    private final ApprovedPlan plans;
     private final ShutdownRecords records;
-    private final FanOut fanOut;
 
-    FlushPhase(ApprovedPlan plans, ShutdownRecords records, FanOut fanOut) {
-        this.plans = plans;
+    FlushPhase(ShutdownRecords records) {
         this.records = records;
-        this.fanOut = fanOut;
     }
 
     /** The request that a phase sends to one node. */
@@ -60,12 +54,12 @@ final class FlushPhase {
         }
     }
 
-    FlushAnswers ask(Assignment assignment, FlushRequest request) {
-        String runId = assignment.runId();
-        ShutdownPlan plan = plans.of(runId, SurveyedShutdown.class).plan();
-        Volumes volumes = new Volumes(assignment.runner());
+    FlushAnswers ask(StepContext context, FlushRequest request) {
+        String runId = context.runId();
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        Volumes volumes = new Volumes(context.runner());
         Set<String> silent = ConcurrentHashMap.newKeySet();
-        VolumeSample sample = PlannedFlush.over(plan, fanOut, (target, pools) -> {
+        VolumeSample sample = PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
             Reading<VolumeReport> reading = request.ask(volumes, target, pools, LeftoverNames.snapshot(runId));
             if (reading instanceof Reading.NotRead<VolumeReport> failed && failed.isSilence()) {
                 silent.add(target.node());
@@ -81,8 +75,8 @@ final class FlushPhase {
      *
      * @param then not called if a node or vPool was silent
      */
-    Outcome run(Assignment assignment, String step, FlushRequest request, Function<FlushAnswers, Outcome> then) {
-        FlushAnswers answers = ask(assignment, request);
+    Outcome run(StepContext context, String step, FlushRequest request, Function<FlushAnswers, Outcome> then) {
+        FlushAnswers answers = ask(context, request);
         Optional<Failure> silence = answers.silence(step);
         return silence.isPresent() ? Outcome.disturbed(silence.get()) : then.apply(answers);
     }

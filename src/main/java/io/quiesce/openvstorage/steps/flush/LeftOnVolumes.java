@@ -1,13 +1,10 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.VPool;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.openvstorage.steps.state.LeftoverNames;
@@ -33,35 +30,23 @@ public final class LeftOnVolumes {
     private final ApprovedPlan plans;
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final Leases leases;
-    private final Inventory inventory;
-    private final FanOut fanOut;
 
-    LeftOnVolumes(
-            ApprovedPlan plans,
-            ShutdownRecords records,
-            RecordPerRun<HealthRecord> healthRecords,
-            Leases leases,
-            Inventory inventory,
-            FanOut fanOut) {
+    LeftOnVolumes(ApprovedPlan plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
-        this.leases = leases;
-        this.inventory = inventory;
-        this.fanOut = fanOut;
     }
 
-    public StackRemains remove(Assignment assignment) {
+    public StackRemains remove(StepContext context) {
         List<String> done = new ArrayList<>();
         List<String> left = new ArrayList<>();
-        removeSnapshots(assignment, done, left);
-        removeProbeFiles(assignment, done, left);
+        removeSnapshots(context, done, left);
+        removeProbeFiles(context, done, left);
         return new StackRemains(done, left);
     }
 
-    private void removeSnapshots(Assignment assignment, List<String> done, List<String> left) {
-        String runId = assignment.runId();
+    private void removeSnapshots(StepContext context, List<String> done, List<String> left) {
+        String runId = context.runId();
         if (!records.of(runId).flushed()) {
             return;
         }
@@ -71,9 +56,9 @@ public final class LeftOnVolumes {
             return;
         }
         String snapshot = LeftoverNames.snapshot(runId);
-        Volumes volumes = new Volumes(assignment.runner());
-        VolumeSample ended =
-                PlannedFlush.over(plan.get(), fanOut, (target, pools) -> volumes.end(target, pools, snapshot));
+        Volumes volumes = new Volumes(context.runner());
+        VolumeSample ended = PlannedFlush.over(
+                plan.get(), context.fanOut(), (target, pools) -> volumes.end(target, pools, snapshot));
 
         List<String> doubts = new ArrayList<>(FlushSentences.snapshotsOnSilentNodes(ended, snapshot));
         for (Volume volume : ended.unflushedVolumes(Set.copyOf(plan.get().leftOut()))) {
@@ -87,14 +72,14 @@ public final class LeftOnVolumes {
         left.addAll(doubts);
     }
 
-    private void removeProbeFiles(Assignment assignment, List<String> done, List<String> left) {
-        String runId = assignment.runId();
+    private void removeProbeFiles(StepContext context, List<String> done, List<String> left) {
+        String runId = context.runId();
         List<String> places = healthRecords.of(runId).probed();
         if (places.isEmpty()) {
             return;
         }
-        String clusterName = leases.ofRun(runId).cluster();
-        Optional<Cluster> cluster = inventory.cluster(clusterName);
+        String clusterName = context.lease().cluster();
+        Optional<Cluster> cluster = context.findCluster();
         if (cluster.isEmpty()) {
             places.forEach(place -> left.add(
                     "%s: files of a probe may be left: the inventory has no cluster %s".formatted(place, clusterName)));
@@ -102,7 +87,7 @@ public final class LeftOnVolumes {
         }
         List<String> notGone = new ArrayList<>();
         for (String place : places) {
-            removeProbeFilesAt(place, cluster.get(), assignment).ifPresent(problem -> {
+            removeProbeFilesAt(place, cluster.get(), context).ifPresent(problem -> {
                 notGone.add(place);
                 left.add(problem);
             });
@@ -114,7 +99,7 @@ public final class LeftOnVolumes {
     }
 
     /** Cleans one {@code node/vpool}. Returns a sentence if files may remain there. */
-    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, Assignment assignment) {
+    static Optional<String> removeProbeFilesAt(String place, Cluster cluster, StepContext context) {
         Target target = new Target(cluster.name(), place.substring(0, place.indexOf('/')));
         String name = place.substring(place.indexOf('/') + 1);
         Optional<VPool> vpool = cluster.vpools().stream()
@@ -123,8 +108,8 @@ public final class LeftOnVolumes {
         if (vpool.isEmpty()) {
             return Optional.of(place + ": files of a probe may be left: the inventory has no vPool " + name);
         }
-        VPoolProbe probe = new VPoolProbe(assignment.runner());
-        String mark = LeftoverNames.runMark(assignment.runId());
+        VPoolProbe probe = new VPoolProbe(context.runner());
+        String mark = LeftoverNames.runMark(context.runId());
         Reading<List<String>> reading = Reading.readable(() -> probe.remove(target, vpool.get(), mark));
         if (reading instanceof Reading.NotRead<?> failed) {
             return Optional.of(place + ": files of a probe may be left: " + failed.why());

@@ -1,10 +1,10 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.flush.FlushPhase.FlushAnswers;
 import io.quiesce.openvstorage.volumes.Volumes;
 import io.quiesce.steps.drain.DrainRow;
@@ -42,15 +42,15 @@ public final class SampleFlush implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        FlushAnswers answers = phase.ask(assignment, Volumes::pollAndBegin);
+    public Outcome run(StepContext context) {
+        FlushAnswers answers = phase.ask(context, Volumes::pollAndBegin);
         List<DrainRow> rows = PlannedFlush.rows(answers.plan(), answers.sample(), answers.leftOut());
         Optional<Failure> silence = answers.silence(name());
         if (silence.isEmpty()) {
-            return drains.sampled(assignment, DRAIN, "volumes", rows);
+            return drains.sampled(context, DRAIN, "volumes", rows);
         }
         // lets the run page keep showing the progress of the other nodes
-        drains.keep(assignment, DRAIN, "volumes", rows);
+        drains.keep(context, DRAIN, "volumes", rows);
         String others = FlushSentences.progressOfOthers(answers.sample(), answers.leftOut());
         return Outcome.disturbed(silence.get().adding(others));
     }

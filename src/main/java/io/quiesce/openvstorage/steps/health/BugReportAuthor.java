@@ -1,8 +1,7 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.health.Problem;
@@ -16,7 +15,6 @@ import io.quiesce.openvstorage.report.BugReportProbe.WantedLogs;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.plan.TimeFormat;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -37,17 +35,13 @@ final class BugReportAuthor {
 
     private final ReportedCommands commands;
     private final Transcript transcript;
-    private final FanOut fanOut;
-    private final Clock clock;
 
-    BugReportAuthor(ReportedCommands commands, Transcript transcript, FanOut fanOut, Clock clock) {
+    BugReportAuthor(ReportedCommands commands, Transcript transcript) {
         this.commands = commands;
         this.transcript = transcript;
-        this.fanOut = fanOut;
-        this.clock = clock;
     }
 
-    Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, CommandRunner runner) {
+    Map<Target, NodeDossier> askNodes(Cluster cluster, List<Problem> problems, StepContext context) {
         Set<String> nodes = new LinkedHashSet<>(cluster.nodeNames());
         Map<Target, WantedLogs> wanted = new LinkedHashMap<>();
         OpenVStorage.targets(cluster)
@@ -56,10 +50,12 @@ final class BugReportAuthor {
                 .filter(logs -> logs.concerned() || !logs.anywhere().isEmpty())
                 .count());
         List<String> vpools = cluster.vpools().stream().map(VPool::name).toList();
-        BugReportProbe inquiry = new BugReportProbe(runner, clock);
-        return fanOut.over(
-                wanted.keySet(),
-                target -> inquiry.ask(target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
+        BugReportProbe inquiry = new BugReportProbe(context.runner(), context.clock());
+        return context.fanOut()
+                .over(
+                        wanted.keySet(),
+                        target -> inquiry.ask(
+                                target, vpools, wanted.getOrDefault(target, WantedLogs.NOTHING), kibPerLog));
     }
 
     BugReport report(String runId, Cluster cluster, HealthRecord record, Map<Target, NodeDossier> answers) {

@@ -1,12 +1,10 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.VPool;
-import io.quiesce.lease.Lease;
 import io.quiesce.openvstorage.health.ClusterAnswers;
 import io.quiesce.openvstorage.health.Diagnosis;
 import io.quiesce.openvstorage.health.NodeAnswers;
@@ -20,9 +18,7 @@ import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.volumes.VPoolProbe;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome;
 import io.quiesce.steps.hosts.OwnControllers;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.RecordPerRun;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,38 +34,28 @@ import org.springframework.stereotype.Component;
 final class ClusterExaminer {
 
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final ApprovedPlan plans;
     private final OwnControllers controllers;
-    private final FanOut fanOut;
-    private final Clock clock;
 
-    ClusterExaminer(
-            RecordPerRun<HealthRecord> healthRecords,
-            ApprovedPlan plans,
-            OwnControllers controllers,
-            FanOut fanOut,
-            Clock clock) {
+    ClusterExaminer(RecordPerRun<HealthRecord> healthRecords, OwnControllers controllers) {
         this.healthRecords = healthRecords;
-        this.plans = plans;
         this.controllers = controllers;
-        this.fanOut = fanOut;
-        this.clock = clock;
     }
 
     /** Returns empty after the first sample of the queues: only a second sample shows whether they grow. */
-    Optional<ClusterAnswers> probeNodes(Cluster cluster, Assignment assignment) {
-        String runId = assignment.runId();
+    Optional<ClusterAnswers> probeNodes(Cluster cluster, StepContext context) {
+        String runId = context.runId();
         if (healthRecords.of(runId).since().isEmpty()) {
-            controllers.remember(cluster.name(), assignment.runner());
+            controllers.remember(cluster.name(), context.runner());
         }
-        healthRecords.change(runId, record -> record.begunAt(Instant.now(clock)));
-        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+        healthRecords.change(runId, record -> record.begunAt(context.now()));
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         ClusterAnswers current = new ClusterAnswers(
                 cluster,
-                fanOut.over(OpenVStorage.targets(cluster), target -> examiner.probe(target, cluster.vpools())));
+                context.fanOut()
+                        .over(OpenVStorage.targets(cluster), target -> examiner.probe(target, cluster.vpools())));
         HealthRecord earlier = healthRecords.of(runId);
-        Instant now = Instant.now(clock);
-        healthRecords.change(runId, record -> record.withQueues(current.queues(), Instant.now(clock)));
+        Instant now = context.now();
+        healthRecords.change(runId, record -> record.withQueues(current.queues(), context.now()));
         if (earlier.queues().isEmpty()) {
             return current.queues().isPresent() ? Optional.empty() : Optional.of(current);
         }
@@ -88,33 +74,33 @@ final class ClusterExaminer {
     }
 
     /** Probes the vPools only when everything else is healthy, because the probe volume needs all services. */
-    Diagnosis diagnose(ClusterAnswers answers, Lease lease, Assignment assignment) {
-        Set<String> oldProblems = SurveyedRestart.oldProblems(plans, lease);
+    Diagnosis diagnose(ClusterAnswers answers, StepContext context) {
+        Set<String> oldProblems = SurveyedRestart.oldProblems(context);
         Diagnosis services = Diagnosis.of(answers, oldProblems);
-        Diagnosis diagnosis =
-                services.healthy() ? Diagnosis.of(probeVPools(answers, assignment), oldProblems) : services;
-        healthRecords.change(assignment.runId(), record -> record.withProblems(diagnosis.problems()));
+        Diagnosis diagnosis = services.healthy() ? Diagnosis.of(probeVPools(answers, context), oldProblems) : services;
+        healthRecords.change(context.runId(), record -> record.withProblems(diagnosis.problems()));
         return diagnosis;
     }
 
-    private ClusterAnswers probeVPools(ClusterAnswers answers, Assignment assignment) {
+    private ClusterAnswers probeVPools(ClusterAnswers answers, StepContext context) {
         Map<Target, List<VPool>> mounted = mountedVPools(answers);
         if (mounted.isEmpty()) {
             return answers;
         }
         List<String> places = new ArrayList<>();
         mounted.forEach((target, vpools) -> vpools.forEach(vpool -> places.add(target.node() + "/" + vpool.name())));
-        healthRecords.change(assignment.runId(), record -> record.withMoreProbed(places));
-        VPoolProbe probe = new VPoolProbe(assignment.runner());
-        String mark = LeftoverNames.runMark(assignment.runId());
-        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = fanOut.over(mounted.keySet(), target -> {
-            Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
-            for (VPool vpool : mounted.getOrDefault(target, List.of())) {
-                byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
-            }
-            return byVPool;
-        });
-        healthRecords.change(assignment.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
+        healthRecords.change(context.runId(), record -> record.withMoreProbed(places));
+        VPoolProbe probe = new VPoolProbe(context.runner());
+        String mark = LeftoverNames.runMark(context.runId());
+        Map<Target, Map<String, Reading<VPoolProbeOutcome>>> probes = context.fanOut()
+                .over(mounted.keySet(), target -> {
+                    Map<String, Reading<VPoolProbeOutcome>> byVPool = new TreeMap<>();
+                    for (VPool vpool : mounted.getOrDefault(target, List.of())) {
+                        byVPool.put(vpool.name(), Reading.readable(() -> probe.probe(target, vpool, mark)));
+                    }
+                    return byVPool;
+                });
+        healthRecords.change(context.runId(), record -> record.afterProbes(places, placesWithFiles(probes)));
         return new ClusterAnswers(answers.cluster(), answers.nodes(), answers.later(), answers.apart(), probes);
     }
 

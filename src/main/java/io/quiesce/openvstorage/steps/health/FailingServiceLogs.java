@@ -1,8 +1,7 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.health.NodeAnswers;
 import io.quiesce.openvstorage.health.Problem;
 import io.quiesce.openvstorage.health.ProblemSeverity;
@@ -12,25 +11,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.springframework.stereotype.Component;
 
 /** The last lines that services in trouble wrote, for the person who has to decide about them. */
-@Component
 final class FailingServiceLogs {
 
     private static final int LINES = 5;
 
-    private final FanOut fanOut;
-
-    FailingServiceLogs(FanOut fanOut) {
-        this.fanOut = fanOut;
-    }
+    private FailingServiceLogs() {}
 
     /** The failing services of one reachable node. */
     private record FailingServices(NodeFacts facts, List<String> services) {}
 
     /** Returns the log lines under a heading per node and service; empty if no reachable node has a failing service. */
-    String tail(Map<Target, NodeAnswers> nodes, List<Problem> problems, CommandRunner runner) {
+    static String tail(Map<Target, NodeAnswers> nodes, List<Problem> problems, StepContext context) {
         Map<Target, FailingServices> troubles = new TreeMap<>();
         nodes.forEach((target, node) -> node.facts().ifPresent(facts -> {
             List<String> services = problems.stream()
@@ -46,9 +39,9 @@ final class FailingServiceLogs {
         if (troubles.isEmpty()) {
             return "";
         }
-        Logs logs = new Logs(runner);
-        Map<Target, String> lines = fanOut.over(
-                troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
+        Logs logs = new Logs(context.runner());
+        Map<Target, String> lines = context.fanOut()
+                .over(troubles.keySet(), target -> lines(logs, target, Objects.requireNonNull(troubles.get(target))));
         return String.join("", lines.values()).strip();
     }
 

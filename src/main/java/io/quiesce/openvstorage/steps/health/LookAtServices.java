@@ -1,20 +1,17 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.health.ClusterAnswers;
 import io.quiesce.openvstorage.health.Diagnosis;
 import io.quiesce.openvstorage.health.RepairOrder;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RecordPerRun;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -59,50 +56,36 @@ public final class LookAtServices implements Step {
     /** Looks can be rare after an hour: the run has long since asked a person, who may not answer for days. */
     private static final Duration MAX_AFTER_AN_HOUR = Duration.ofMinutes(5);
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final ClusterExaminer examiner;
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final FailingServiceLogs logs;
-    private final Clock clock;
 
-    LookAtServices(
-            Leases leases,
-            Inventory inventory,
-            ClusterExaminer examiner,
-            RecordPerRun<HealthRecord> healthRecords,
-            FailingServiceLogs logs,
-            Clock clock) {
-        this.leases = leases;
-        this.inventory = inventory;
+    LookAtServices(ClusterExaminer examiner, RecordPerRun<HealthRecord> healthRecords) {
         this.examiner = examiner;
         this.healthRecords = healthRecords;
-        this.logs = logs;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
-        Optional<ClusterAnswers> answers = examiner.probeNodes(inventory.require(lease.cluster()), assignment);
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Optional<ClusterAnswers> answers = examiner.probeNodes(context.cluster(), context);
         if (answers.isEmpty()) {
             return Outcome.again(BETWEEN_SAMPLES);
         }
-        Diagnosis diagnosis = examiner.diagnose(answers.get(), lease, assignment);
-        return outcome(assignment, lease, answers.get(), diagnosis);
+        Diagnosis diagnosis = examiner.diagnose(answers.get(), context);
+        return outcome(context, lease, answers.get(), diagnosis);
     }
 
-    private Outcome outcome(Assignment assignment, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
-        HealthRecord record = healthRecords.of(assignment.runId());
+    private Outcome outcome(StepContext context, Lease lease, ClusterAnswers answers, Diagnosis diagnosis) {
+        HealthRecord record = healthRecords.of(context.runId());
         RepairOrder.NextRepairs next = RepairOrder.next(diagnosis.problems(), record.tries());
-        Instant now = Instant.now(clock);
+        Instant now = context.now();
         Duration waited = Duration.between(record.since().orElse(now), now);
         boolean withinLimit = waited.compareTo(Duration.parse(lease.setting("drainLimit"))) < 0;
         boolean repairable = !next.batch().isEmpty();
         boolean worthWaiting = next.worthWaiting() && withinLimit;
         boolean healthy = diagnosis.healthy();
         boolean needsPerson = !healthy && !repairable && !worthWaiting;
-        String logLines = needsPerson ? logs.tail(answers.nodes(), diagnosis.problems(), assignment.runner()) : "";
+        String logLines = needsPerson ? FailingServiceLogs.tail(answers.nodes(), diagnosis.problems(), context) : "";
         String pause = pause(waited).toString();
         return Outcome.done(
                 Map.of("healthy", healthy, "repairable", repairable, "worthWaiting", worthWaiting, "nextLook", pause),

@@ -1,9 +1,8 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.openvstorage.node.NodeFacts;
@@ -37,14 +36,11 @@ final class NamesForMask {
     private final NodeMachines machines;
     private final ShutdownRecords shutdowns;
     private final ObjectProvider<IdentityService> identity;
-    private final FanOut fanOut;
 
-    NamesForMask(
-            NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity, FanOut fanOut) {
+    NamesForMask(NodeMachines machines, ShutdownRecords shutdowns, ObjectProvider<IdentityService> identity) {
         this.machines = machines;
         this.shutdowns = shutdowns;
         this.identity = identity;
-        this.fanOut = fanOut;
     }
 
     /**
@@ -56,22 +52,22 @@ final class NamesForMask {
             Cluster cluster,
             Map<Target, NodeFacts> facts,
             Collection<BugReportDecision> decisions,
-            Assignment assignment) {
+            StepContext context) {
         Map<String, String> hosts = new HashMap<>();
         machines.lastApproved(cluster.name()).forEach((node, machine) -> hosts.put(node, machine.name()));
-        return new KnownNames(hosts, machineNames(cluster, facts, assignment), people(decisions, assignment));
+        return new KnownNames(hosts, machineNames(cluster, facts, context), people(decisions, context));
     }
 
-    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, Assignment assignment) {
+    private Set<String> machineNames(Cluster cluster, Map<Target, NodeFacts> facts, StepContext context) {
         Set<String> names = new TreeSet<>(shutdowns.machineNames(cluster.name()));
         List<Target> hypervisors = facts.entrySet().stream()
                 .filter(node -> !node.getValue().role().equals(Optional.of(OpenVStorage.BACKEND)))
                 .map(Map.Entry::getKey)
                 .toList();
         if (!hypervisors.isEmpty()) {
-            VirtualMachines libvirt = new VirtualMachines(assignment.runner());
+            VirtualMachines libvirt = new VirtualMachines(context.runner());
             Map<Target, Reading<MachineListing>> listings =
-                    fanOut.over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
+                    context.fanOut().over(hypervisors, target -> Reading.readable(() -> libvirt.list(target)));
             for (Reading<MachineListing> listing : listings.values()) {
                 if (listing instanceof Reading.Read<MachineListing> read) {
                     read.value().machines().forEach(machine -> names.add(machine.name()));
@@ -81,7 +77,7 @@ final class NamesForMask {
         return names;
     }
 
-    private List<PersonToMask> people(Collection<BugReportDecision> decisions, Assignment assignment) {
+    private List<PersonToMask> people(Collection<BugReportDecision> decisions, StepContext context) {
         List<PersonToMask> people = new ArrayList<>();
         identity.getObject()
                 .createUserQuery()
@@ -91,7 +87,7 @@ final class NamesForMask {
                         Objects.requireNonNullElse(user.getFirstName(), ""),
                         Objects.requireNonNullElse(user.getLastName(), ""),
                         Objects.requireNonNullElse(user.getEmail(), ""))));
-        people.add(PersonToMask.of(assignment.person()));
+        people.add(PersonToMask.of(context.person()));
         decisions.forEach(decision -> people.add(PersonToMask.of(decision.person())));
         return people;
     }

@@ -1,19 +1,17 @@
 package io.quiesce.openvstorage.steps.health;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.health.RepairOrder;
 import io.quiesce.openvstorage.node.Repair;
 import io.quiesce.openvstorage.node.RepairOutcome;
 import io.quiesce.openvstorage.node.ServiceStarter;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.RecordPerRun;
-import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,29 +31,26 @@ import org.springframework.stereotype.Component;
 public final class RepairServices implements Step {
 
     private final RecordPerRun<HealthRecord> healthRecords;
-    private final Transcript transcript;
-    private final FanOut fanOut;
 
-    RepairServices(RecordPerRun<HealthRecord> healthRecords, Transcript transcript, FanOut fanOut) {
+    RepairServices(RecordPerRun<HealthRecord> healthRecords) {
         this.healthRecords = healthRecords;
-        this.transcript = transcript;
-        this.fanOut = fanOut;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        HealthRecord record = healthRecords.of(assignment.runId());
+    public Outcome run(StepContext context) {
+        HealthRecord record = healthRecords.of(context.runId());
         List<Repair> batch = RepairOrder.next(record.problems(), record.tries()).batch();
         if (batch.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, List<Repair>> byNode =
                 batch.stream().collect(Collectors.groupingBy(Repair::target, TreeMap::new, Collectors.toList()));
-        ServiceStarter starter = new ServiceStarter(assignment.runner());
-        fanOut.over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
+        ServiceStarter starter = new ServiceStarter(context.runner());
+        context.fanOut()
+                .over(byNode.keySet(), target -> repairInTurn(byNode.getOrDefault(target, List.of()), starter))
                 .values()
-                .forEach(notes -> notes.forEach(note -> transcript.note(assignment.runId(), note)));
-        healthRecords.change(assignment.runId(), before -> before.withTried(batch));
+                .forEach(notes -> notes.forEach(context::note));
+        healthRecords.change(context.runId(), before -> before.withTried(batch));
         return Outcome.done();
     }
 

@@ -2,19 +2,15 @@ package io.quiesce.openvstorage.steps.health;
 
 import static io.quiesce.steps.support.StepFailureReason.NOT_CONFIRMED;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.health.NodeExaminer;
 import io.quiesce.openvstorage.node.NodeFacts;
 import io.quiesce.openvstorage.node.OpenVStorage;
@@ -26,11 +22,8 @@ import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeState;
 import io.quiesce.openvstorage.volumes.Volumes;
 import io.quiesce.plan.Naming;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Question;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -60,53 +53,33 @@ final class RestartVolumes implements Step {
     private static final int NAMED = 5;
 
     private final Decisions decisions;
-    private final Transcript transcript;
-    private final Leases leases;
-    private final Inventory inventory;
-    private final ApprovedPlan plans;
-    private final FanOut fanOut;
-    private final Clock clock;
 
-    RestartVolumes(
-            Decisions decisions,
-            Transcript transcript,
-            Leases leases,
-            Inventory inventory,
-            ApprovedPlan plans,
-            FanOut fanOut,
-            Clock clock) {
+    RestartVolumes(Decisions decisions) {
         this.decisions = decisions;
-        this.transcript = transcript;
-        this.leases = leases;
-        this.inventory = inventory;
-        this.plans = plans;
-        this.fanOut = fanOut;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        mustBeChosen(assignment);
-        restart(leases.ofRun(runId), assignment).forEach(note -> transcript.note(runId, note));
+    public Outcome run(StepContext context) {
+        mustBeChosen(context);
+        restart(context).forEach(context::note);
         return Outcome.done();
     }
 
     /** Tries one node after the other until each vPool is done. Returns notes about the results. */
-    private List<String> restart(Lease lease, Assignment assignment) {
-        Cluster cluster = inventory.require(lease.cluster());
-        Volumes volumes = new Volumes(assignment.runner());
+    private List<String> restart(StepContext context) {
+        Cluster cluster = context.cluster();
+        Volumes volumes = new Volumes(context.runner());
         Set<String> toDo = new TreeSet<>();
         cluster.vpools().forEach(vpool -> toDo.add(vpool.name()));
         List<String> notes = new ArrayList<>();
-        poolsByNode(cluster, assignment).forEach((target, served) -> {
+        poolsByNode(cluster, context).forEach((target, served) -> {
             List<VPoolAccess> pools =
                     served.stream().filter(pool -> toDo.contains(pool.vpool())).toList();
             if (pools.isEmpty()) {
                 return;
             }
             Reading<VolumeReport> reading = Reading.readable(() ->
-                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(plans, lease), pools)));
+                    volumes.restart(target, pools, idsStoppedBefore(SurveyedRestart.oldProblems(context), pools)));
             if (reading instanceof Reading.Read<VolumeReport> read) {
                 toDo.removeAll(read.value().listed());
                 notes.addAll(resultNotes(read.value()));
@@ -118,25 +91,26 @@ final class RestartVolumes implements Step {
         return notes;
     }
 
-    private void mustBeChosen(Assignment assignment) {
+    private void mustBeChosen(StepContext context) {
         boolean chosen = decisions
                 .latest(
-                        assignment.runId(),
+                        context.runId(),
                         decision ->
                                 decision.choice().equals(CHOICE) || decision.question() == Question.RESOLVE_SERVICES)
                 .filter(decision -> decision.is(CHOICE))
                 .isPresent();
         if (!chosen) {
             throw new StepRefused(
-                    Failure.of(NOT_CONFIRMED, assignment.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
+                    Failure.of(NOT_CONFIRMED, context.step(), "Nobody has just chosen '%s'.".formatted(CHOICE))
                             .skippedBy("The volumes stay as they are."));
         }
     }
 
-    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, Assignment assignment) {
-        NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
+    private Map<Target, List<VPoolAccess>> poolsByNode(Cluster cluster, StepContext context) {
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         Map<Target, NodeFacts> nodes = new TreeMap<>();
-        fanOut.over(OpenVStorage.targets(cluster), examiner::facts)
+        context.fanOut()
+                .over(OpenVStorage.targets(cluster), examiner::facts)
                 .forEach((target, reading) -> reading.asOptional().ifPresent(facts -> nodes.put(target, facts)));
         return Flush.accessesByNode(nodes, cluster.vpools());
     }

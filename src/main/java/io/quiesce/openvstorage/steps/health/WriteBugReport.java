@@ -1,13 +1,11 @@
 package io.quiesce.openvstorage.steps.health;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.node.NodeFacts;
 import io.quiesce.openvstorage.report.BugReport;
 import io.quiesce.openvstorage.report.BugReportProbe.NodeDossier;
@@ -16,7 +14,6 @@ import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.transcript.BugReportText;
 import io.quiesce.transcript.BugReports;
-import io.quiesce.transcript.Transcript;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,49 +36,35 @@ import org.springframework.stereotype.Component;
 @Component
 final class WriteBugReport implements Step {
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final BugReportAuthor author;
     private final NamesForMask names;
-    private final Transcript transcript;
     private final BugReports reports;
 
     WriteBugReport(
-            Leases leases,
-            Inventory inventory,
-            RecordPerRun<HealthRecord> healthRecords,
-            BugReportAuthor author,
-            NamesForMask names,
-            Transcript transcript,
-            BugReports reports) {
-        this.leases = leases;
-        this.inventory = inventory;
+            RecordPerRun<HealthRecord> healthRecords, BugReportAuthor author, NamesForMask names, BugReports reports) {
         this.healthRecords = healthRecords;
         this.author = author;
         this.names = names;
-        this.transcript = transcript;
         this.reports = reports;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        String clusterName = leases.ofRun(runId).cluster();
-        Optional<Cluster> found = inventory.cluster(clusterName);
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        String clusterName = context.lease().cluster();
+        Optional<Cluster> found = context.findCluster();
         if (found.isEmpty()) {
-            transcript.note(
-                    runId, "No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
+            context.note("No bug report was written: the inventory has no cluster %s.".formatted(clusterName));
             return Outcome.done();
         }
         Cluster cluster = found.get();
         HealthRecord record = healthRecords.of(runId);
-        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), assignment.runner());
+        Map<Target, NodeDossier> answers = author.askNodes(cluster, record.problems(), context);
         BugReport report = author.report(runId, cluster, record, answers);
         Map<Target, NodeFacts> facts = facts(answers);
-        Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), assignment));
-        reports.keep(
-                runId, assignment.since(), text(report), text(report.masked(mask)), number -> note(number, report));
+        Mask mask = new Mask(cluster, facts, names.of(cluster, facts, report.decisions(), context));
+        reports.keep(runId, context.since(), text(report), text(report.masked(mask)), number -> note(number, report));
         return Outcome.done();
     }
 

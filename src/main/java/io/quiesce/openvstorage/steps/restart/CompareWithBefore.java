@@ -1,12 +1,11 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.inventory.Inventory;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.restart.Comparison;
 import io.quiesce.openvstorage.restart.Comparison.Difference;
@@ -16,10 +15,7 @@ import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.plan.DebtKind;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Debts;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -44,43 +40,26 @@ import org.springframework.stereotype.Component;
 @Component
 final class CompareWithBefore implements Step {
 
-    private final ApprovedPlan plans;
     private final ShutdownRecords records;
-    private final Inventory inventory;
-    private final Transcript transcript;
     private final Debts debts;
-    private final FanOut fanOut;
-    private final Clock clock;
 
-    CompareWithBefore(
-            ApprovedPlan plans,
-            ShutdownRecords records,
-            Inventory inventory,
-            Transcript transcript,
-            Debts debts,
-            FanOut fanOut,
-            Clock clock) {
-        this.plans = plans;
+    CompareWithBefore(ShutdownRecords records, Debts debts) {
         this.records = records;
-        this.inventory = inventory;
-        this.transcript = transcript;
         this.debts = debts;
-        this.fanOut = fanOut;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
+    public Outcome run(StepContext context) {
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         if (record.services().isEmpty()) {
-            return report(assignment, List.of(), DifferencesView.WITHOUT_RECORD);
+            return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
         }
-        NodesNow now = NodesNow.probe(targets(plan, record), assignment.runner(), fanOut, clock);
+        NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
         List<Difference> differences = Comparison.of(before(plan, record), now.facts(), now.machines());
         Optional<Instant> shutdown =
                 record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
-        return report(assignment, differences, DifferencesView.of(differences, shutdown));
+        return report(context, differences, DifferencesView.of(differences, shutdown));
     }
 
     private static StateBeforeShutdown before(RestartPlan plan, ShutdownRecord record) {
@@ -94,24 +73,24 @@ final class CompareWithBefore implements Step {
     }
 
     /** A node that is not in the inventory any more cannot be looked at. */
-    private List<Target> targets(RestartPlan plan, ShutdownRecord record) {
+    private static List<Target> targets(Cluster cluster, RestartPlan plan, ShutdownRecord record) {
         Set<String> names = new TreeSet<>(record.services().keySet());
         List.of(plan.backends(), plan.masters(), plan.extras(), plan.leftAlone())
                 .forEach(names::addAll);
         plan.machines().forEach(machine -> names.add(machine.node()));
-        return OpenVStorage.targets(inventory.require(plan.cluster())).stream()
+        return OpenVStorage.targets(cluster).stream()
                 .filter(target -> names.contains(target.node()))
                 .toList();
     }
 
-    private Outcome report(Assignment assignment, List<Difference> differences, DifferencesView view) {
+    private Outcome report(StepContext context, List<Difference> differences, DifferencesView view) {
         List<String> missing = differences.stream()
                 .filter(difference -> !difference.isMore())
                 .map(difference -> difference.where() + ", " + difference.subject())
                 .toList();
-        debts.keep(assignment.runId(), DebtKind.DIFFERENT, missing);
-        transcript.note(assignment.runId(), view.headline());
-        differences.forEach(difference -> transcript.note(assignment.runId(), difference.sentence()));
+        debts.keep(context.runId(), DebtKind.DIFFERENT, missing);
+        context.note(view.headline());
+        differences.forEach(difference -> context.note(difference.sentence()));
         return Outcome.done(
                 Map.of("differs", !view.rows().isEmpty(), "comparison", view.headline()), Map.of("differences", view));
     }

@@ -4,11 +4,11 @@ import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.BOOT
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.RepairOutcome;
 import io.quiesce.openvstorage.rabbitmq.BrokerStart;
 import io.quiesce.openvstorage.rabbitmq.ForcedBoot;
@@ -17,13 +17,9 @@ import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.steps.drain.ConfirmedForce;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.transcript.Decisions;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,55 +38,42 @@ import org.springframework.stereotype.Component;
 @Component
 final class ForceBootRabbitMq implements Step {
 
-    private final ApprovedPlan plans;
     private final Decisions decisions;
     private final Brokers brokers;
     private final RecordPerRun<RabbitRecord> rabbitRecords;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    ForceBootRabbitMq(
-            ApprovedPlan plans,
-            Decisions decisions,
-            Brokers brokers,
-            RecordPerRun<RabbitRecord> rabbitRecords,
-            Transcript transcript,
-            Clock clock) {
-        this.plans = plans;
+    ForceBootRabbitMq(Decisions decisions, Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords) {
         this.decisions = decisions;
         this.brokers = brokers;
         this.rabbitRecords = rabbitRecords;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force_boot");
-        String runId = assignment.runId();
-        RestartPlan plan = plans.of(runId, SurveyedRestart.class).plan();
+    public Outcome run(StepContext context) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force_boot");
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
 
-        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, runId, assignment.runner()));
+        Optional<Target> target = BrokerStart.forcedBootCandidate(brokers.probe(plan, context));
         if (target.isEmpty() || !confirmed.contains(target.get().node())) {
             String text = "no boot of RabbitMQ was forced, since things are not as they were shown any more";
-            transcript.note(runId, confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
+            context.note(confirmed.isEmpty() ? text : String.join(", ", confirmed) + ": " + text);
             return Outcome.done();
         }
-        Reading<BootOutcome> reading = new ForcedBoot(assignment.runner()).force(target.get());
+        Reading<BootOutcome> reading = new ForcedBoot(context.runner()).force(target.get());
         return reading instanceof Reading.NotRead<BootOutcome> failed
                 ? Outcome.disturbed(failure(target.get(), failed.why()))
-                : recordOutcome(assignment, target.get(), reading.orElseThrow());
+                : recordOutcome(context, target.get(), reading.orElseThrow());
     }
 
-    private Outcome recordOutcome(Assignment assignment, Target target, BootOutcome outcome) {
+    private Outcome recordOutcome(StepContext context, Target target, BootOutcome outcome) {
         if (outcome instanceof BootOutcome.BootRefused refused) {
             return Outcome.failed(failure(target, refused.why()));
         }
         String text = outcome instanceof BootOutcome.BootForced forced
                 ? "the boot of RabbitMQ was forced; " + startSentence(forced.start())
                 : "no boot of RabbitMQ was forced, since it runs";
-        transcript.note(assignment.runId(), target.node() + ": " + text);
-        rabbitRecords.change(assignment.runId(), record -> record.afresh(Instant.now(clock)));
+        context.note(target.node() + ": " + text);
+        rabbitRecords.change(context.runId(), record -> record.afresh(context.now()));
         return Outcome.done();
     }
 

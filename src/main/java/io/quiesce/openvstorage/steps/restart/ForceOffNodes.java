@@ -3,19 +3,16 @@ package io.quiesce.openvstorage.steps.restart;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.POWER_NOT_CUT;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.steps.drain.ConfirmedForce;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.transcript.Decisions;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,30 +43,26 @@ final class ForceOffNodes implements Step {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final String SKIPPING = "These nodes stay as they are; the run goes on with the rest.";
 
-    private final ApprovedPlan plans;
     private final Decisions decisions;
     private final PowerCut powerCut;
     private final RestartTimeouts timeouts;
-    private final Clock clock;
 
-    ForceOffNodes(ApprovedPlan plans, Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts, Clock clock) {
-        this.plans = plans;
+    ForceOffNodes(Decisions decisions, PowerCut powerCut, RestartTimeouts timeouts) {
         this.decisions = decisions;
         this.powerCut = powerCut;
         this.timeouts = timeouts;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "force-off");
+    public Outcome run(StepContext context) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "force-off");
 
-        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
-        List<Target> chosen = RestartSelection.of(plan, assignment).stream()
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        List<Target> chosen = RestartSelection.of(plan, context).stream()
                 .filter(target -> confirmed.contains(target.node()))
                 .toList();
-        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, assignment.runner());
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        PowerCut.StillPowered powered = powerCut.cutSilentNodes(chosen, context);
+        Duration waited = context.waited();
         if (!powered.notYet().isEmpty() && waited.compareTo(timeouts.offWithin()) < 0) {
             return Outcome.again(PAUSE);
         }

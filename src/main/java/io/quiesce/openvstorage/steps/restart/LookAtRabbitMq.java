@@ -1,10 +1,10 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.node.Repair;
 import io.quiesce.openvstorage.rabbitmq.Broker;
@@ -14,11 +14,9 @@ import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.health.LookAtServices;
 import io.quiesce.openvstorage.steps.state.RabbitRecord;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.ListedObject;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -52,42 +50,33 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookAtRabbitMq implements Step {
 
-    private final ApprovedPlan plans;
     private final Brokers brokers;
     private final RecordPerRun<RabbitRecord> rabbitRecords;
     private final RabbitSettings settings;
     private final Transcript transcript;
-    private final Clock clock;
 
     LookAtRabbitMq(
-            ApprovedPlan plans,
-            Brokers brokers,
-            RecordPerRun<RabbitRecord> rabbitRecords,
-            RabbitSettings settings,
-            Transcript transcript,
-            Clock clock) {
-        this.plans = plans;
+            Brokers brokers, RecordPerRun<RabbitRecord> rabbitRecords, RabbitSettings settings, Transcript transcript) {
         this.brokers = brokers;
         this.rabbitRecords = rabbitRecords;
         this.settings = settings;
         this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        RestartPlan plan = plans.of(runId, SurveyedRestart.class).plan();
-        rabbitRecords.change(runId, record -> record.begunAt(Instant.now(clock)));
-        List<Broker> states = brokers.probe(plan, runId, assignment.runner());
-        Instant now = Instant.now(clock);
+    public Outcome run(StepContext context) {
+        String runId = context.runId();
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        rabbitRecords.change(runId, record -> record.begunAt(context.now()));
+        List<Broker> states = brokers.probe(plan, context);
+        Instant now = context.now();
         RabbitRecord record = rabbitRecords.of(runId);
         Duration quiet = record.quietTime(now);
         BrokerAction next = BrokerStart.next(states, record.tried(), quiet, settings.patience());
         // read the configuration only before starting a broker or asking a person: it is slow while masters boot
         if ((next instanceof BrokerAction.Begin || next instanceof BrokerAction.AskAboutBrokers)
-                && brokers.areElsewhere(states, assignment.runner())) {
-            transcript.note(runId, "RabbitMQ runs on other machines, so none is started on the masters");
+                && brokers.areElsewhere(states, context)) {
+            context.note("RabbitMQ runs on other machines, so none is started on the masters");
             next = new BrokerAction.AllRun();
         }
         List<Repair> due = next instanceof BrokerAction.Begin begin ? begin.repairs() : List.of();
@@ -96,7 +85,7 @@ final class LookAtRabbitMq implements Step {
         rabbitRecords.change(runId, before -> before.afterLook(due, forced));
         RabbitView view = RabbitView.of(plan, states, record.tried(), next, now);
         transcript.recordList(
-                assignment.workId(),
+                context.workId(),
                 "rabbit",
                 view.what().stream()
                         .map(row -> ListedObject.of(row.node(), row))

@@ -1,15 +1,14 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.health.NodeBasics;
 import io.quiesce.openvstorage.health.NodeExaminer;
@@ -17,12 +16,10 @@ import io.quiesce.openvstorage.restart.FirstStage;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.plan.TimeFormat;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.AwaitedNodeRow;
 import io.quiesce.steps.power.NodesView;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,31 +60,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookForNodes implements Step {
 
-    private final ApprovedPlan plans;
-    private final FanOut fanOut;
-    private final Clock clock;
     private final PowerWait power;
     private final Transcript transcript;
 
-    LookForNodes(ApprovedPlan plans, FanOut fanOut, Clock clock, PowerWait power, Transcript transcript) {
-        this.plans = plans;
-        this.fanOut = fanOut;
-        this.clock = clock;
+    LookForNodes(PowerWait power, Transcript transcript) {
         this.power = power;
         this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String group = assignment.input("group");
-        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
-        List<Target> targets = RestartSelection.of(plan, assignment);
-        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), assignment);
-        Duration waited = Duration.between(Instant.parse(assignment.input("waitingSince")), Instant.now(clock));
+    public Outcome run(StepContext context) {
+        String group = context.input("group");
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        List<Target> targets = RestartSelection.of(plan, context);
+        Map<Target, AwaitedNodeRow> missing = missingNodes(targets, group, Set.copyOf(plan.known()), context);
+        Duration waited = Duration.between(Instant.parse(context.input("waitingSince")), context.now());
         String headline = "%d of %d not there yet".formatted(missing.size(), targets.size());
         NodesView view = new NodesView(
-                headline, Durations.text(waited), TimeFormat.text(Instant.now(clock)), List.copyOf(missing.values()));
-        transcript.recordList(assignment.workId(), NodesView.NAME, view.silent());
+                headline, Durations.text(waited), TimeFormat.text(context.now()), List.copyOf(missing.values()));
+        transcript.recordList(context.workId(), NodesView.NAME, view.silent());
         return Outcome.done(
                 Map.of(
                         "nodesUp",
@@ -98,14 +89,15 @@ final class LookForNodes implements Step {
     }
 
     private Map<Target, AwaitedNodeRow> missingNodes(
-            List<Target> targets, String group, Set<String> oldProblems, Assignment assignment) {
+            List<Target> targets, String group, Set<String> oldProblems, StepContext context) {
         Map<Target, AwaitedNodeRow> missing = new TreeMap<>();
-        power.notUpYet(assignment, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
+        power.notUpYet(context, targets).forEach((target, state) -> missing.put(target, row(target, state, false)));
         List<Target> up =
                 targets.stream().filter(target -> !missing.containsKey(target)).toList();
         if (!up.isEmpty() && !group.equals("extras")) {
-            NodeExaminer examiner = new NodeExaminer(assignment.runner(), clock);
-            fanOut.over(up, target -> obstacle(group, target, examiner, oldProblems))
+            NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+            context.fanOut()
+                    .over(up, target -> obstacle(group, target, examiner, oldProblems))
                     .forEach((target, obstacle) ->
                             obstacle.ifPresent(text -> missing.put(target, row(target, "up, but " + text, true))));
         }

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.NodeFacts;
 import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.node.OpenVStorage;
@@ -25,14 +25,16 @@ record NodesNow(Map<Target, Reading<NodeFacts>> facts, Map<Target, Reading<Machi
 
     private record FactsAndGuests(Reading<NodeFacts> facts, Optional<Reading<MachineListing>> machines) {}
 
-    static NodesNow probe(Collection<Target> targets, CommandRunner runner, FanOut fanOut, Clock clock) {
+    static NodesNow probe(Collection<Target> targets, StepContext context) {
         Map<Target, Reading<NodeFacts>> facts = new TreeMap<>();
         Map<Target, Reading<MachineListing>> machines = new TreeMap<>();
         if (!targets.isEmpty()) {
-            fanOut.over(targets, target -> visit(target, runner, clock)).forEach((target, visit) -> {
-                facts.put(target, visit.facts());
-                visit.machines().ifPresent(reading -> machines.put(target, reading));
-            });
+            context.fanOut()
+                    .over(targets, target -> visit(target, context.runner(), context.clock()))
+                    .forEach((target, visit) -> {
+                        facts.put(target, visit.facts());
+                        visit.machines().ifPresent(reading -> machines.put(target, reading));
+                    });
         }
         return new NodesNow(facts, machines);
     }

@@ -1,9 +1,8 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Inventory;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
@@ -23,35 +22,32 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerCut {
 
-    private final Inventory inventory;
     private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
-    private final FanOut fanOut;
 
-    PowerCut(Inventory inventory, PresenceProbe presenceProbe, OwnControllers controllers, FanOut fanOut) {
-        this.inventory = inventory;
+    PowerCut(PresenceProbe presenceProbe, OwnControllers controllers) {
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
-        this.fanOut = fanOut;
     }
 
     /** The nodes that may still have power, each with the reason. Waiting helps only those in {@code notYet}. */
     record StillPowered(Map<Target, String> byHand, Map<Target, String> notYet) {}
 
-    StillPowered cutSilentNodes(List<Target> targets, CommandRunner runner) {
+    StillPowered cutSilentNodes(List<Target> targets, StepContext context) {
         StillPowered powered = new StillPowered(new TreeMap<>(), new TreeMap<>());
-        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, runner);
+        Map<Target, Sighting> silent = presenceProbe.silentNodes(targets, context.runner());
         if (silent.isEmpty()) {
             return powered;
         }
-        Power power = new Power(runner);
-        List<Target> toCut = candidates(silent, power, powered);
-        powered.byHand().putAll(controllers.notToCut(toCut, runner));
+        Power power = new Power(context.runner());
+        List<Target> toCut = candidates(silent, power, powered, context);
+        powered.byHand().putAll(controllers.notToCut(toCut, context.runner()));
         toCut.removeAll(powered.byHand().keySet());
         // checking the controllers takes time, so spare any node that has come up meanwhile
-        toCut.retainAll(presenceProbe.silentNodes(toCut, runner).keySet());
+        toCut.retainAll(presenceProbe.silentNodes(toCut, context.runner()).keySet());
         if (!toCut.isEmpty()) {
-            fanOut.over(toCut, target -> cutOff(target, power))
+            context.fanOut()
+                    .over(toCut, target -> cutOff(target, power))
                     .forEach((target, why) ->
                             why.ifPresent(text -> powered.notYet().put(target, text)));
         }
@@ -59,28 +55,28 @@ final class PowerCut {
     }
 
     /** Returns the nodes that {@link CutOff} allows to cut. Adds those with an obstacle to {@code powered}. */
-    private List<Target> candidates(Map<Target, Sighting> silent, Power power, StillPowered powered) {
+    private static List<Target> candidates(
+            Map<Target, Sighting> silent, Power power, StillPowered powered, StepContext context) {
+        Cluster cluster = context.cluster();
         List<Target> candidates = new ArrayList<>();
-        fanOut.over(silent.keySet(), target -> state(target, power)).forEach((target, state) -> {
-            CutOff cutOff = CutOff.of(Objects.requireNonNull(silent.get(target)), state);
-            if (cutOff instanceof CutOff.OnlyByHand byHand) {
-                powered.byHand().put(target, byHand.why());
-            } else if (cutOff instanceof CutOff.NotNow notNow) {
-                powered.notYet().put(target, notNow.why());
-            } else if (cutOff instanceof CutOff.MayBeCut) {
-                candidates.add(target);
-            }
-        });
+        context.fanOut()
+                .over(silent.keySet(), target -> state(cluster, target, power))
+                .forEach((target, state) -> {
+                    CutOff cutOff = CutOff.of(Objects.requireNonNull(silent.get(target)), state);
+                    if (cutOff instanceof CutOff.OnlyByHand byHand) {
+                        powered.byHand().put(target, byHand.why());
+                    } else if (cutOff instanceof CutOff.NotNow notNow) {
+                        powered.notYet().put(target, notNow.why());
+                    } else if (cutOff instanceof CutOff.MayBeCut) {
+                        candidates.add(target);
+                    }
+                });
         return candidates;
     }
 
     /** Returns empty if Quiesce cannot cut the power of this node. */
-    private Optional<PowerState> state(Target target, Power power) {
-        return inventory
-                .require(target.cluster())
-                .node(target.node())
-                .filter(Node::canBeCutOff)
-                .map(node -> power.read(target));
+    private static Optional<PowerState> state(Cluster cluster, Target target, Power power) {
+        return cluster.node(target.node()).filter(Node::canBeCutOff).map(node -> power.read(target));
     }
 
     /** Returns empty once the node's power is off, or else the reason why it may still be on. */

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffSelection;
@@ -34,8 +34,8 @@ final class RestartSelection {
 
     private RestartSelection() {}
 
-    static List<Target> of(RestartPlan plan, Assignment assignment) {
-        return of(plan, assignment.input("group"), assignment.inputs().getOrDefault("position", ""));
+    static List<Target> of(RestartPlan plan, StepContext context) {
+        return of(plan, context.input("group"), context.inputs().getOrDefault("position", ""));
     }
 
     /**

@@ -1,12 +1,10 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.restart.PastShutdown;
 import io.quiesce.openvstorage.restart.PresenceBeforeRestart;
@@ -42,8 +40,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyBeforeRestart implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final LastShutdown lastShutdown;
     private final PresenceProbe presenceProbe;
     private final OwnControllers controllers;
@@ -51,15 +47,11 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final HostCheck hosts;
 
     SurveyBeforeRestart(
-            Leases leases,
-            Inventory inventory,
             LastShutdown lastShutdown,
             PresenceProbe presenceProbe,
             OwnControllers controllers,
             ApprovedPlan plans,
             HostCheck hosts) {
-        this.leases = leases;
-        this.inventory = inventory;
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
@@ -73,12 +65,12 @@ final class SurveyBeforeRestart implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
-        Cluster cluster = inventory.require(lease.cluster());
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
         Map<String, PresenceBeforeRestart> states = new TreeMap<>();
         List<String> answering = new ArrayList<>();
-        presenceProbe.ask(OpenVStorage.targets(cluster), assignment.runner()).forEach((target, seen) -> {
+        presenceProbe.ask(OpenVStorage.targets(cluster), context.runner()).forEach((target, seen) -> {
             states.put(target.node(), new PresenceBeforeRestart(seen.presence(), seen.state()));
             if (seen.answers()) {
                 answering.add(target.node());
@@ -88,10 +80,10 @@ final class SurveyBeforeRestart implements PlanSurvey {
         RestartPlan plan = RestartPlan.of(cluster, before);
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
-        findings.addAll(controllers.beforeRestart(cluster.name(), assignment.runner()));
-        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, assignment, answering, List.of()));
+        findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
+        SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));
         ShownPlan shown = plans.keep(
-                assignment.runId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
+                context.runId(), surveyed, this, RestartWording.view(lease, cluster, surveyed, before, states));
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", plan.masters().size()),
                 Map.of("planView", shown.view()));

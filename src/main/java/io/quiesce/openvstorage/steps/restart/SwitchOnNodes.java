@@ -1,21 +1,17 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.SwitchOnRequest;
 import io.quiesce.steps.power.SwitchOnRequest.SwitchOnProgress;
 import io.quiesce.steps.support.Excerpt;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 
@@ -43,36 +39,29 @@ final class SwitchOnNodes implements Step {
 
     private static final int MAX_LENGTH = 3500;
 
-    private final ApprovedPlan plans;
     private final SwitchOnRequest request;
     private final RestartTimeouts timeouts;
-    private final Transcript transcript;
-    private final Clock clock;
 
-    SwitchOnNodes(
-            ApprovedPlan plans, SwitchOnRequest request, RestartTimeouts timeouts, Transcript transcript, Clock clock) {
-        this.plans = plans;
+    SwitchOnNodes(SwitchOnRequest request, RestartTimeouts timeouts) {
         this.request = request;
         this.timeouts = timeouts;
-        this.transcript = transcript;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
-        Map<Target, SwitchOnProgress> answers = request.send(assignment, RestartSelection.of(plan, assignment));
+    public Outcome run(StepContext context) {
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        Map<Target, SwitchOnProgress> answers = request.send(context, RestartSelection.of(plan, context));
         StringBuilder notes = new StringBuilder();
         answers.forEach((target, answer) -> {
             if (!answer.remark().isEmpty()) {
                 String text = target.node() + ": " + answer.remark();
-                transcript.note(assignment.runId(), text);
+                context.note(text);
                 notes.append(text).append(".\n");
             }
         });
         boolean underWay = answers.values().stream().allMatch(SwitchOnProgress::underWay);
         Duration limit = underWay ? timeouts.answerWithin() : Duration.ZERO;
-        String now = Instant.now(clock).toString();
+        String now = context.now().toString();
         String remarks = Excerpt.of(notes.toString().strip(), MAX_LENGTH);
         return Outcome.done(Map.of("answerLimit", limit.toString(), "waitingSince", now, "controlsSaid", remarks));
     }

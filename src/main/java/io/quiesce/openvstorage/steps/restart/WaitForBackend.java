@@ -1,22 +1,17 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.restart.FirstStage;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.PowerWait;
-import io.quiesce.transcript.Transcript;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,39 +31,28 @@ final class WaitForBackend implements Step {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    private final ApprovedPlan plans;
-    private final Transcript transcript;
-    private final FanOut fanOut;
-    private final Clock clock;
-
-    WaitForBackend(ApprovedPlan plans, Transcript transcript, FanOut fanOut, Clock clock) {
-        this.plans = plans;
-        this.transcript = transcript;
-        this.fanOut = fanOut;
-        this.clock = clock;
-    }
-
     @Override
-    public Outcome run(Assignment assignment) {
-        RestartPlan plan = plans.of(assignment.runId(), SurveyedRestart.class).plan();
+    public Outcome run(StepContext context) {
+        RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
         if (plan.backends().isEmpty()) {
             return Outcome.done();
         }
-        Map<String, String> obstacles = obstaclesByNode(plan, assignment);
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        Map<String, String> obstacles = obstaclesByNode(plan, context);
+        Duration waited = context.waited();
         if (!obstacles.isEmpty() && waited.compareTo(LIMIT) < 0) {
             return Outcome.again(PowerWait.pauseUntilUp(waited));
         }
-        obstacles.forEach((node, what) -> transcript.note(assignment.runId(), node + ": " + what));
+        obstacles.forEach((node, what) -> context.note(node + ": " + what));
         return Outcome.done();
     }
 
-    private Map<String, String> obstaclesByNode(RestartPlan plan, Assignment assignment) {
-        NodeProbe look = new NodeProbe(assignment.runner(), clock);
+    private Map<String, String> obstaclesByNode(RestartPlan plan, StepContext context) {
+        NodeProbe look = new NodeProbe(context.runner(), context.clock());
         Set<String> oldProblems = Set.copyOf(plan.known());
         Map<String, String> obstacles = new TreeMap<>();
         List<Target> backends = Target.listOf(plan.cluster(), plan.backends());
-        fanOut.over(backends, target -> Reading.readable(() -> look.read(target)))
+        context.fanOut()
+                .over(backends, target -> Reading.readable(() -> look.read(target)))
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<?> failed) {
                         obstacles.put(target.node(), "not looked at: " + failed.why());

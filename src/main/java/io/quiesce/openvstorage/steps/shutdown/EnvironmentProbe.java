@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.health.NodeBasics;
 import io.quiesce.openvstorage.health.NodeExaminer;
@@ -22,7 +22,6 @@ import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.Volumes;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,14 +36,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class EnvironmentProbe {
 
-    private final FanOut fanOut;
     private final PresenceProbe presenceProbe;
-    private final Clock clock;
 
-    EnvironmentProbe(FanOut fanOut, PresenceProbe presenceProbe, Clock clock) {
-        this.fanOut = fanOut;
+    EnvironmentProbe(PresenceProbe presenceProbe) {
         this.presenceProbe = presenceProbe;
-        this.clock = clock;
     }
 
     /** All readings of one node. */
@@ -55,9 +50,9 @@ final class EnvironmentProbe {
             Optional<Reading<Map<String, MemberState>>> arakoon,
             Optional<Reading<RabbitState>> rabbit) {}
 
-    Survey survey(Cluster cluster, CommandRunner runner) {
+    Survey survey(Cluster cluster, StepContext context) {
         Map<Target, SurveyReadings> visits =
-                fanOut.over(OpenVStorage.targets(cluster), target -> visit(cluster, target, runner));
+                context.fanOut().over(OpenVStorage.targets(cluster), target -> visit(cluster, target, context));
         return new Survey(
                 cluster,
                 readings(visits, visit -> Optional.of(visit.node().map(NodeBasics::facts))),
@@ -67,11 +62,11 @@ final class EnvironmentProbe {
                 readings(visits, SurveyReadings::rabbit),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::daemons)),
                 readings(visits, visit -> visit.node().asOptional().map(NodeBasics::disks)),
-                provedOff(visits, runner));
+                provedOff(visits, context));
     }
 
     /** Only a power control proves that a silent node is off; a closed port alone may be a host that hangs. */
-    private Set<Target> provedOff(Map<Target, SurveyReadings> visits, CommandRunner runner) {
+    private Set<Target> provedOff(Map<Target, SurveyReadings> visits, StepContext context) {
         Set<Target> silent = visits.entrySet().stream()
                 .filter(visit -> visit.getValue().node() instanceof Reading.NotRead<NodeBasics> failed
                         && Sighting.mayBeOff(failed.result()))
@@ -80,13 +75,15 @@ final class EnvironmentProbe {
         if (silent.isEmpty()) {
             return Set.of();
         }
-        Map<Target, Sighting> sightings = new TreeMap<>(presenceProbe.ask(silent, runner));
+        Map<Target, Sighting> sightings = new TreeMap<>(presenceProbe.ask(silent, context.runner()));
         sightings.values().removeIf(sighting -> !sighting.isProvedOff());
         return sightings.keySet();
     }
 
-    private SurveyReadings visit(Cluster cluster, Target target, CommandRunner runner) {
-        Reading<NodeBasics> node = new NodeExaminer(runner, clock).basicsAndConfiguration(target, cluster.vpools());
+    private static SurveyReadings visit(Cluster cluster, Target target, StepContext context) {
+        CommandRunner runner = context.runner();
+        Reading<NodeBasics> node =
+                new NodeExaminer(runner, context.clock()).basicsAndConfiguration(target, cluster.vpools());
         if (!(node instanceof Reading.Read<NodeBasics> read)) {
             return new SurveyReadings(node, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }

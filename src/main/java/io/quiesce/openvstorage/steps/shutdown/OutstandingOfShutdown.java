@@ -1,10 +1,9 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.openvstorage.steps.flush.DeleteSnapshots;
@@ -41,7 +40,6 @@ public final class OutstandingOfShutdown {
     private final Transcript transcript;
     private final Decisions decisions;
     private final Drains drains;
-    private final FanOut fanOut;
 
     OutstandingOfShutdown(
             ApprovedPlan plans,
@@ -49,15 +47,13 @@ public final class OutstandingOfShutdown {
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
             Decisions decisions,
-            Drains drains,
-            FanOut fanOut) {
+            Drains drains) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
         this.transcript = transcript;
         this.decisions = decisions;
         this.drains = drains;
-        this.fanOut = fanOut;
     }
 
     public List<Debt> of(String runId) {
@@ -80,14 +76,13 @@ public final class OutstandingOfShutdown {
     }
 
     /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */
-    public List<String> machinesOff(Assignment assignment, Map<String, NodePresence> nodes) {
-        ShutdownRecord record = records.of(assignment.runId());
-        Optional<ShutdownPlan> plan = plan(assignment.runId());
+    public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
+        ShutdownRecord record = records.of(context.runId());
+        Optional<ShutdownPlan> plan = plan(context.runId());
         if (plan.isEmpty() || record.machines().isEmpty()) {
             return List.of();
         }
-        RunningGuests now =
-                RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, assignment.runner(), fanOut);
+        RunningGuests now = RunningGuests.read(plan.get(), node -> nodes.get(node) != NodePresence.UP, context);
         Set<String> running = now.asPlanned().stream().map(MachineToStop::name).collect(Collectors.toSet());
         Set<String> silent = now.notRead().keySet().stream().map(Target::node).collect(Collectors.toSet());
         nodes.forEach((node, presence) -> {

@@ -3,9 +3,8 @@ package io.quiesce.openvstorage.steps.shutdown;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
-import io.quiesce.inventory.Inventory;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
@@ -29,14 +28,12 @@ public final class PowerOffGate {
     private static final Set<String> SHUTTING_DOWN = Set.of("shutDownHosts", "waitUntilHostsAreOff");
 
     private final AnyPlan plans;
-    private final Inventory inventory;
     private final ShutdownRecords records;
     private final Decisions decisions;
     private final PowerOffProbe look;
 
-    PowerOffGate(AnyPlan plans, Inventory inventory, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
+    PowerOffGate(AnyPlan plans, ShutdownRecords records, Decisions decisions, PowerOffProbe look) {
         this.plans = plans;
-        this.inventory = inventory;
         this.records = records;
         this.decisions = decisions;
         this.look = look;
@@ -46,26 +43,26 @@ public final class PowerOffGate {
     record Owed(Failure failure, boolean isOnItsWay) {}
 
     /** Returns the first debt; empty if the nodes may be powered off. */
-    Optional<Owed> owed(Assignment assignment, ShutdownPlan plan, Set<String> going) {
-        ShutdownRecord record = records.of(assignment.runId());
+    Optional<Owed> owed(StepContext context, ShutdownPlan plan, Set<String> going) {
+        ShutdownRecord record = records.of(context.runId());
         Set<String> leftOut = new TreeSet<>(record.leftOut());
-        leftOut.addAll(decisions.skipped(assignment.runId(), GuestsOfPlan.STEPS));
-        leftOut.addAll(decisions.skipped(assignment.runId(), SHUTTING_DOWN));
+        leftOut.addAll(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
+        leftOut.addAll(decisions.skipped(context.runId(), SHUTTING_DOWN));
         leftOut.addAll(plan.leftOut());
         PowerOffPreconditions debts = new PowerOffPreconditions(plan, record, leftOut);
-        BeforePowerOff seen = look.before(going, debts, assignment);
+        BeforePowerOff seen = look.before(going, debts, context);
         return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */
-    public Optional<Failure> owed(Assignment assignment, Collection<Target> going) {
-        String cluster = going.iterator().next().cluster();
-        if (!inventory.require(cluster).stack().equals(OpenVStorage.STACK)) {
+    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+
+        if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
             return Optional.empty();
         }
         Set<String> nodes = going.stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        if (plans.of(assignment.runId()) instanceof SurveyedShutdown surveyed) {
-            return owed(assignment, surveyed.plan(), nodes).map(Owed::failure);
+        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed) {
+            return owed(context, surveyed.plan(), nodes).map(Owed::failure);
         }
         String text =
                 "Nothing tells whether the volumes of these nodes are flushed. Let 'Run pre-flight checks for shutdown' make the plan.";

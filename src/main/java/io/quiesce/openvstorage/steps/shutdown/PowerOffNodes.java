@@ -1,24 +1,21 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate.Owed;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.hosts.OwnControllers;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.GoOffRequest;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.DrainSettings;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,36 +47,30 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerOffNodes implements Step {
 
-    private final ApprovedPlan plans;
     private final ShutdownRecords records;
     private final PowerOffGate gate;
     private final OwnControllers controllers;
     private final GoOffRequest request;
     private final DrainSettings settings;
-    private final Clock clock;
 
     PowerOffNodes(
-            ApprovedPlan plans,
             ShutdownRecords records,
             PowerOffGate gate,
             OwnControllers controllers,
             GoOffRequest request,
-            DrainSettings settings,
-            Clock clock) {
-        this.plans = plans;
+            DrainSettings settings) {
         this.records = records;
         this.gate = gate;
         this.controllers = controllers;
         this.request = request;
         this.settings = settings;
-        this.clock = clock;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(assignment.runId()), assignment)) {
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(context.runId()), context)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {
@@ -87,8 +78,8 @@ final class PowerOffNodes implements Step {
         }
         Set<String> going =
                 machineIds.keySet().stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
-        Optional<Owed> owed = gate.owed(assignment, plan, going);
-        Duration waited = Duration.between(assignment.since(), Instant.now(clock));
+        Optional<Owed> owed = gate.owed(context, plan, going);
+        Duration waited = context.waited();
         if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {
             return Outcome.again(PowerWait.pauseUntilOff(waited));
         }
@@ -98,12 +89,12 @@ final class PowerOffNodes implements Step {
             going.addAll(failure.objects());
             return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
         }
-        return powerOff(assignment, machineIds);
+        return powerOff(context, machineIds);
     }
 
-    private Outcome powerOff(Assignment assignment, Map<Target, String> machineIds) {
-        controllers.beforeChange(assignment.runId(), machineIds.keySet(), assignment.runner());
-        Optional<Failure> refused = request.send(assignment, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
+    private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {
+        controllers.beforeChange(context.runId(), machineIds.keySet(), context.runner());
+        Optional<Failure> refused = request.send(context, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
 
         return refused.map(Outcome::disturbed).orElseGet(Outcome::done);
     }

@@ -1,10 +1,8 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.FlushConsents;
@@ -39,49 +37,39 @@ final class PowerOffProbe {
     private final Transcript transcript;
     private final FlushConsents consents;
     private final PresenceProbe presenceProbe;
-    private final MasterCount masters;
-    private final FanOut fanOut;
 
-    PowerOffProbe(
-            Transcript transcript,
-            FlushConsents consents,
-            PresenceProbe presenceProbe,
-            MasterCount masters,
-            FanOut fanOut) {
+    PowerOffProbe(Transcript transcript, FlushConsents consents, PresenceProbe presenceProbe) {
         this.transcript = transcript;
         this.consents = consents;
         this.presenceProbe = presenceProbe;
-        this.masters = masters;
-        this.fanOut = fanOut;
     }
 
-    BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, Assignment assignment) {
+    BeforePowerOff before(Set<String> going, PowerOffPreconditions debts, StepContext context) {
         ShutdownPlan plan = debts.plan();
-        String runId = assignment.runId();
+        String runId = context.runId();
         Set<String> off = transcript.powerOffRequests(runId).keySet();
         List<Sample> flush = transcript.samples(runId, SampleFlush.DRAIN);
         Optional<VolumeSample> volumes =
-                debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, assignment)) : Optional.empty();
+                debts.canVolumesBeAsked() ? Optional.of(volumes(plan, off, context)) : Optional.empty();
         // reading the volumes may take minutes, so list the machines afterwards: a person may have started one
-        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, assignment.runner(), fanOut);
+        RunningGuests machines = RunningGuests.read(plan, debts.record()::isStopped, context);
         List<Target> earlier = debts.nodesBefore(going);
 
-        Map<Target, Sighting> sightings =
-                earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, assignment.runner());
-        Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, assignment.runner()) : Optional.empty();
+        Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
+        Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, context) : Optional.empty();
         return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings, quorumLost);
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
-    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, Assignment assignment) {
-        Volumes volumes = new Volumes(assignment.runner());
-        String snapshot = LeftoverNames.snapshot(assignment.runId());
+    private VolumeSample volumes(ShutdownPlan plan, Set<String> off, StepContext context) {
+        Volumes volumes = new Volumes(context.runner());
+        String snapshot = LeftoverNames.snapshot(context.runId());
         Set<String> volumesOfOffNodes = plan.pools().stream()
                 .filter(pool -> off.contains(pool.node()))
                 .flatMap(pool -> pool.volumes().stream())
                 .limit(MAX_EXCEPTED)
                 .collect(Collectors.toSet());
-        return PlannedFlush.over(plan, fanOut, (target, pools) -> {
+        return PlannedFlush.over(plan, context.fanOut(), (target, pools) -> {
             if (off.contains(target.node())) {
                 return NOTHING;
             }
@@ -93,8 +81,8 @@ final class PowerOffProbe {
     }
 
     /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
-    private Optional<String> quorumLost(ShutdownPlan plan, CommandRunner runner) {
-        QuorumVerdict quorum = masters.without(new Target(plan.cluster(), plan.server()), runner);
+    private static Optional<String> quorumLost(ShutdownPlan plan, StepContext context) {
+        QuorumVerdict quorum = MasterCount.without(new Target(plan.cluster(), plan.server()), context);
         return quorum instanceof QuorumVerdict.MustStayOn refused ? Optional.of(refused.why()) : Optional.empty();
     }
 }

@@ -2,11 +2,11 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static io.quiesce.steps.support.StepFailureReason.NO_NODE_SELECTED;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -43,8 +43,8 @@ public final class PowerOffSelection {
     private PowerOffSelection() {}
 
     /** Returns the selected nodes that the run has not seen down yet. */
-    static List<NodeToPowerOff> stillOn(ShutdownPlan plan, ShutdownRecord record, Assignment assignment) {
-        return of(plan, assignment.input("group"), assignment.inputs().getOrDefault("position", "")).stream()
+    static List<NodeToPowerOff> stillOn(ShutdownPlan plan, ShutdownRecord record, StepContext context) {
+        return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
                 .filter(node -> !record.isStopped(node.node()))
                 .toList();
     }

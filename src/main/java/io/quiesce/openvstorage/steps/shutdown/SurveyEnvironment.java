@@ -1,14 +1,12 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.VPool;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
 import io.quiesce.openvstorage.shutdown.SurveyFindings;
@@ -40,15 +38,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyEnvironment implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final EnvironmentProbe look;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyEnvironment(Leases leases, Inventory inventory, EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
-        this.leases = leases;
-        this.inventory = inventory;
+    SurveyEnvironment(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
@@ -60,10 +54,10 @@ final class SurveyEnvironment implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
-        Cluster cluster = inventory.require(lease.cluster());
-        Survey survey = look.survey(cluster, assignment.runner());
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
+        Survey survey = look.survey(cluster, context);
         ShutdownPlan whole =
                 ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());
@@ -73,9 +67,9 @@ final class SurveyEnvironment implements PlanSurvey {
         List<Finding> ofStack = LeftOutOfPlan.findings(whole, SurveyFindings.of(survey), vpools, leftOut);
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings = hosts.addTo(ofStack, assignment, answering, cluster.nodeNames());
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, cluster.nodeNames());
         SurveyedShutdown surveyed = SurveyedShutdown.of(plan, findings, survey);
-        ShownPlan shown = plans.keep(assignment.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
+        ShownPlan shown = plans.keep(context.runId(), surveyed, this, ShutdownWording.view(lease, surveyed));
         int masterCount = plan.masters().size();
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "masterCount", masterCount), Map.of("planView", shown.view()));

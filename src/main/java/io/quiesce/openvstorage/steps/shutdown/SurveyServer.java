@@ -1,14 +1,12 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.openvstorage.shutdown.ServerFindings;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -20,7 +18,6 @@ import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
 import io.quiesce.steps.plan.ShownPlan;
-import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -47,25 +44,13 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyServer implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
     private final EnvironmentProbe look;
     private final ApprovedPlan plans;
-    private final Transcript transcript;
     private final HostCheck hosts;
 
-    SurveyServer(
-            Leases leases,
-            Inventory inventory,
-            EnvironmentProbe look,
-            ApprovedPlan plans,
-            Transcript transcript,
-            HostCheck hosts) {
-        this.leases = leases;
-        this.inventory = inventory;
+    SurveyServer(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
         this.look = look;
         this.plans = plans;
-        this.transcript = transcript;
         this.hosts = hosts;
     }
 
@@ -75,23 +60,21 @@ final class SurveyServer implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        Lease lease = leases.ofRun(runId);
-        Cluster cluster = inventory.require(lease.cluster());
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
         Target server = new Target(cluster.name(), lease.setting("node"));
-        Survey survey = look.survey(cluster, assignment.runner());
+        Survey survey = look.survey(cluster, context);
         QuorumVerdict quorum = MasterCount.without(server, survey);
         boolean stopsMachines = lease.setting("vms").equals("stop");
         List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
-        List<Finding> findings = hosts.addTo(ofServer, assignment, answering, List.of(server.node()));
+        List<Finding> findings = hosts.addTo(ofServer, context, answering, List.of(server.node()));
         SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, server), findings, survey);
-        ShownPlan shown = plans.keep(runId, plan, this, ShutdownWording.view(lease, plan));
+        ShownPlan shown = plans.keep(context.runId(), plan, this, ShutdownWording.view(lease, plan));
         String obstacles = obstacles(findings, server);
-        String reason =
-                obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(transcript, runId, server.node(), obstacles);
+        String reason = obstacles.isEmpty() ? "" : CountMasters.noteKeptOnline(context, server.node(), obstacles);
         return Outcome.done(
                 Map.of("planHash", shown.hash(), "mayBeStopped", obstacles.isEmpty(), "keptOnline", reason),
                 Map.of("planView", shown.view()));

@@ -1,17 +1,14 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.power.PowerWait;
-import java.time.Clock;
-import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
@@ -27,26 +24,22 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitUntilDown implements Step {
 
-    private final ApprovedPlan plans;
     private final ShutdownRecords records;
-    private final Clock clock;
     private final PowerWait power;
 
-    WaitUntilDown(ApprovedPlan plans, ShutdownRecords records, Clock clock, PowerWait power) {
-        this.plans = plans;
+    WaitUntilDown(ShutdownRecords records, PowerWait power) {
         this.records = records;
-        this.clock = clock;
         this.power = power;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
-        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(assignment.runId()), assignment).stream()
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(context.runId()), context).stream()
                 .map(node -> new Target(plan.cluster(), node.node()))
                 .toList();
-        Consumer<Target> wentOff = target ->
-                records.change(assignment.runId(), before -> before.withStopped(target.node(), Instant.now(clock)));
-        return power.untilOff(assignment, name(), waitedFor, wentOff).orElseGet(Outcome::done);
+        Consumer<Target> wentOff =
+                target -> records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
+        return power.untilOff(context, name(), waitedFor, wentOff).orElseGet(Outcome::done);
     }
 }

@@ -1,11 +1,10 @@
 package io.quiesce.openvstorage.steps.state;
 
-import io.quiesce.lease.Lease;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.steps.plan.ApprovedPlan;
-import io.quiesce.steps.plan.Surveyed;
 import java.util.List;
 import java.util.Set;
 
@@ -19,10 +18,10 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
     }
 
     /** Returns the keys of the problems from before the shutdown, which are left alone. Only a restart knows any. */
-    public static Set<String> oldProblems(ApprovedPlan plans, Lease lease) {
-        if (!Originals.isOf(lease.runbook(), RESTART)) {
+    public static Set<String> oldProblems(StepContext context) {
+        if (!Originals.isOf(context.lease().runbook(), RESTART)) {
             return Set.of();
         }
-        return Set.copyOf(plans.of(lease.runId(), SurveyedRestart.class).plan().known());
+        return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
     }
 }

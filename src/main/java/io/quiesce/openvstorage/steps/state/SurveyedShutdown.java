@@ -4,7 +4,7 @@ import io.quiesce.openvstorage.node.ServiceUnit;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.plan.Surveyed;
+import io.quiesce.plan.Surveyed;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.vms;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import org.springframework.stereotype.Component;
 
@@ -26,10 +26,10 @@ final class AskVirtualMachinesToStop implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
+    public Outcome run(StepContext context) {
         return guests.stop(
-                assignment,
-                guests.read(assignment),
+                context,
+                guests.read(context),
                 VirtualMachines::askToStop,
                 name(),
                 "The virtual machines of these nodes are not asked to stop.");

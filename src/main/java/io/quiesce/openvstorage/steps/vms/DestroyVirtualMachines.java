@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.vms;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.drain.ConfirmedForce;
 import io.quiesce.transcript.Decisions;
@@ -31,11 +31,11 @@ final class DestroyVirtualMachines implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Set<String> confirmed = ConfirmedForce.objects(decisions, assignment, "destroy");
-        RunningGuests agreed = guests.read(assignment).only(confirmed);
+    public Outcome run(StepContext context) {
+        Set<String> confirmed = ConfirmedForce.objects(decisions, context, "destroy");
+        RunningGuests agreed = guests.read(context).only(confirmed);
         return guests.stop(
-                assignment,
+                context,
                 agreed,
                 VirtualMachines::destroy,
                 name(),

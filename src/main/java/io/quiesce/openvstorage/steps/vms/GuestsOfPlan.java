@@ -2,17 +2,15 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STOPPED;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.vms.VirtualMachines;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.transcript.Decisions;
 import java.util.List;
@@ -33,36 +31,31 @@ public final class GuestsOfPlan {
             Step.beanOf(SampleVirtualMachines.class),
             Step.beanOf(DestroyVirtualMachines.class));
 
-    private final ApprovedPlan plans;
     private final Decisions decisions;
-    private final FanOut fanOut;
 
-    GuestsOfPlan(ApprovedPlan plans, Decisions decisions, FanOut fanOut) {
-        this.plans = plans;
+    GuestsOfPlan(Decisions decisions) {
         this.decisions = decisions;
-        this.fanOut = fanOut;
     }
 
     interface StopRequest {
         Reading<?> send(VirtualMachines libvirt, Target target, String machine);
     }
 
-    RunningGuests read(Assignment assignment) {
-        return read(plans.of(assignment.runId(), SurveyedShutdown.class).plan(), assignment);
+    RunningGuests read(StepContext context) {
+        return read(context.approvedPlan(SurveyedShutdown.class).plan(), context);
     }
 
-    RunningGuests read(ShutdownPlan plan, Assignment assignment) {
-        return RunningGuests.read(
-                plan, decisions.skipped(assignment.runId(), STEPS)::contains, assignment.runner(), fanOut);
+    RunningGuests read(ShutdownPlan plan, StepContext context) {
+        return RunningGuests.read(plan, decisions.skipped(context.runId(), STEPS)::contains, context);
     }
 
     /** Sends the request to each of these running machines. The nodes are handled in parallel. */
-    Outcome stop(
-            Assignment assignment, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
+    Outcome stop(StepContext context, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         if (!machines.running().isEmpty()) {
-            VirtualMachines libvirt = new VirtualMachines(assignment.runner());
-            fanOut.over(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
+            VirtualMachines libvirt = new VirtualMachines(context.runner());
+            context.fanOut()
+                    .over(machines.running().keySet(), target -> stopOn(target, machines, libvirt, request))
                     .forEach((target, problem) -> problem.ifPresent(text -> problems.put(target, text)));
         }
         return problems.isEmpty()

@@ -1,9 +1,9 @@
 package io.quiesce.openvstorage.steps.vms;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import org.springframework.stereotype.Component;
 
@@ -26,13 +26,13 @@ final class RecordRunningVirtualMachines implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RunningGuests machines = guests.read(assignment);
+    public Outcome run(StepContext context) {
+        RunningGuests machines = guests.read(context);
         if (!machines.notRead().isEmpty()) {
             return Outcome.disturbed(
                     machines.failure(name(), "The virtual machines of these nodes are neither recorded nor stopped."));
         }
-        records.change(assignment.runId(), record -> record.withMachines(machines.asPlanned()));
+        records.change(context.runId(), record -> record.withMachines(machines.asPlanned()));
         return Outcome.done();
     }
 }

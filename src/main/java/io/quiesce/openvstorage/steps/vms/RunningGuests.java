@@ -2,11 +2,10 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.vms.MachineListing;
@@ -35,11 +34,11 @@ public record RunningGuests(
         Map<Target, List<VirtualMachine>> running, Map<Target, Reading.NotRead<MachineListing>> failed) {
 
     /** @param leftOut nodes that are not asked: people go on without them, or they are down */
-    public static RunningGuests read(
-            ShutdownPlan plan, Predicate<String> leftOut, CommandRunner runner, FanOut fanOut) {
+    public static RunningGuests read(ShutdownPlan plan, Predicate<String> leftOut, StepContext context) {
         List<Target> up = nodes(plan, leftOut);
-        Map<Target, Reading<MachineListing>> readings =
-                up.isEmpty() ? Map.of() : fanOut.over(up, target -> new VirtualMachines(runner).list(target));
+        Map<Target, Reading<MachineListing>> readings = up.isEmpty()
+                ? Map.of()
+                : context.fanOut().over(up, target -> new VirtualMachines(context.runner()).list(target));
         Map<Target, List<VirtualMachine>> running = new TreeMap<>();
         Map<Target, Reading.NotRead<MachineListing>> failed = new TreeMap<>();
         readings.forEach((target, reading) -> {

@@ -1,14 +1,13 @@
 package io.quiesce.openvstorage.steps.vms;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.plan.ApprovedPlan;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -25,27 +24,25 @@ final class SampleVirtualMachines implements Step {
     private static final String DRAIN = "virtual-machines";
     private static final String UNIT = "virtual machines";
 
-    private final ApprovedPlan plans;
     private final GuestsOfPlan guests;
     private final Drains drains;
 
-    SampleVirtualMachines(ApprovedPlan plans, GuestsOfPlan guests, Drains drains) {
-        this.plans = plans;
+    SampleVirtualMachines(GuestsOfPlan guests, Drains drains) {
         this.guests = guests;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        ShutdownPlan plan = plans.of(assignment.runId(), SurveyedShutdown.class).plan();
-        RunningGuests machines = guests.read(plan, assignment);
+    public Outcome run(StepContext context) {
+        ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
+        RunningGuests machines = guests.read(plan, context);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
-            drains.keep(assignment, DRAIN, UNIT, rows);
+            drains.keep(context, DRAIN, UNIT, rows);
             return Outcome.disturbed(machines.failure(
                     name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
         }
-        return drains.sampled(assignment, DRAIN, UNIT, rows);
+        return drains.sampled(context, DRAIN, UNIT, rows);
     }
 }

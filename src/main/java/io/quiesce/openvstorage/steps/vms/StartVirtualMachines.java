@@ -2,16 +2,14 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_STARTED;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.hosts.PresenceProbe;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import java.util.Map;
 import org.springframework.stereotype.Component;
@@ -27,27 +25,23 @@ import org.springframework.stereotype.Component;
 @Component
 final class StartVirtualMachines implements Step {
 
-    private final ApprovedPlan plans;
-    private final FanOut fanOut;
     private final PresenceProbe presenceProbe;
 
-    StartVirtualMachines(ApprovedPlan plans, FanOut fanOut, PresenceProbe presenceProbe) {
-        this.plans = plans;
-        this.fanOut = fanOut;
+    StartVirtualMachines(PresenceProbe presenceProbe) {
         this.presenceProbe = presenceProbe;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        GuestsToRestart machines = GuestsToRestart.of(
-                plans.of(assignment.runId(), SurveyedRestart.class).plan());
+    public Outcome run(StepContext context) {
+        GuestsToRestart machines =
+                GuestsToRestart.of(context.approvedPlan(SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
         }
         Map<Target, String> problems = machines.start(
-                new VirtualMachines(assignment.runner()),
-                fanOut,
-                nodes -> presenceProbe.ask(nodes, assignment.runner()));
+                new VirtualMachines(context.runner()),
+                context.fanOut(),
+                nodes -> presenceProbe.ask(nodes, context.runner()));
         return problems.isEmpty()
                 ? Outcome.done()
                 : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_STARTED, name(), problems, GuestsToRestart.SKIPPING));

@@ -2,15 +2,13 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_RUNNING;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.vms.VirtualMachines;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Failures;
 import java.time.Duration;
 import java.util.Map;
@@ -26,25 +24,17 @@ final class WaitForVirtualMachines implements Step {
 
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
 
-    private final ApprovedPlan plans;
-    private final FanOut fanOut;
-
-    WaitForVirtualMachines(ApprovedPlan plans, FanOut fanOut) {
-        this.plans = plans;
-        this.fanOut = fanOut;
-    }
-
     @Override
-    public Outcome run(Assignment assignment) {
-        GuestsToRestart machines = GuestsToRestart.of(
-                plans.of(assignment.runId(), SurveyedRestart.class).plan());
+    public Outcome run(StepContext context) {
+        GuestsToRestart machines =
+                GuestsToRestart.of(context.approvedPlan(SurveyedRestart.class).plan());
         if (machines.isEmpty()) {
             return Outcome.done();
         }
-        if (assignment.round() == 0) {
+        if (context.round() == 0) {
             return Outcome.again(FIRST_SECONDS);
         }
-        Map<Target, String> problems = machines.notRunning(new VirtualMachines(assignment.runner()), fanOut);
+        Map<Target, String> problems = machines.notRunning(new VirtualMachines(context.runner()), context.fanOut());
         return problems.isEmpty()
                 ? Outcome.done()
                 : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));

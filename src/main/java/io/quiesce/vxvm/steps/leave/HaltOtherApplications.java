@@ -1,14 +1,12 @@
 package io.quiesce.vxvm.steps.leave;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -30,23 +28,19 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltOtherApplications implements Step {
 
-    private final ApprovedPlan plans;
-    private final Inventory inventory;
     private final LeaveRecords records;
     private final LeaveSteps steps;
 
-    HaltOtherApplications(ApprovedPlan plans, Inventory inventory, LeaveRecords records, LeaveSteps steps) {
-        this.plans = plans;
-        this.inventory = inventory;
+    HaltOtherApplications(LeaveRecords records, LeaveSteps steps) {
         this.records = records;
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        Cluster cluster = inventory.require(plan.cluster());
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        Cluster cluster = context.cluster();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
                 Optional<Outcome> unfinished = round.change(

@@ -1,12 +1,11 @@
 package io.quiesce.vxvm.steps.leave;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -32,21 +31,19 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltServiceGroups implements Step {
 
-    private final ApprovedPlan plans;
     private final LeaveRecords records;
     private final LeaveSteps steps;
 
-    HaltServiceGroups(ApprovedPlan plans, LeaveRecords records, LeaveSteps steps) {
-        this.plans = plans;
+    HaltServiceGroups(LeaveRecords records, LeaveSteps steps) {
         this.records = records;
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
-        records.change(assignment.runId(), record -> record.withNode(plan.node()));
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        records.change(context.runId(), record -> record.withNode(plan.node()));
         List<GroupMove> moves =
                 plan.moves().stream().filter(move -> !move.mounts()).toList();
         if (moves.isEmpty()) {

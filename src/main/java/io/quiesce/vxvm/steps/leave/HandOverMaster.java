@@ -3,11 +3,10 @@ package io.quiesce.vxvm.steps.leave;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NO_SUCCESSOR;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.vxvm.cluster.Clustering;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.plan.LeavePlan;
@@ -32,19 +31,17 @@ final class HandOverMaster implements Step {
 
     private static final String SKIPPING = "The node leaves as master, and the members that stay elect a new one.";
 
-    private final ApprovedPlan plans;
     private final LeaveSteps steps;
 
-    HandOverMaster(ApprovedPlan plans, LeaveSteps steps) {
-        this.plans = plans;
+    HandOverMaster(LeaveSteps steps) {
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        SurveyedLeave approved = plans.of(assignment.runId(), SurveyedLeave.class);
+    public Outcome run(StepContext context) {
+        SurveyedLeave approved = context.approvedPlan(SurveyedLeave.class);
         LeavePlan plan = approved.plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(SKIPPING);
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(SKIPPING);
         Reading<Member> own = round.readMember();
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);

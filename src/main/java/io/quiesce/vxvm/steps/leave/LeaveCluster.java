@@ -7,12 +7,11 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.cluster.Actor;
 import io.quiesce.vxvm.cluster.Clustering;
@@ -22,7 +21,6 @@ import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveProof;
 import io.quiesce.vxvm.plan.LeaveWait;
 import io.quiesce.vxvm.steps.state.AgreedUse;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
@@ -59,37 +57,25 @@ import org.springframework.stereotype.Component;
 @Component
 final class LeaveCluster implements Step {
 
-    private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
-    private final LeaveProbe look;
     private final Transcript transcript;
 
-    LeaveCluster(
-            ApprovedPlan plans,
-            LeaveRecords records,
-            ClusterMembers members,
-            LeaveSteps steps,
-            LeaveProbe look,
-            Transcript transcript) {
-        this.plans = plans;
+    LeaveCluster(LeaveRecords records, LeaveSteps steps, Transcript transcript) {
         this.records = records;
-        this.members = members;
         this.steps = steps;
-        this.look = look;
         this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
-        LeaveRecord record = records.of(assignment.runId());
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+        LeaveRecord record = records.of(context.runId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
-            records.change(assignment.runId(), before -> before.withLeave(LeaveProgress.OUT));
-            steps.recordWait(assignment, plan, List.of());
+            records.change(context.runId(), before -> before.withLeave(LeaveProgress.OUT));
+            steps.recordWait(context, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
         if (record.leave() == LeaveProgress.OUT && membership.asOptional().isPresent()) {
@@ -102,7 +88,7 @@ final class LeaveCluster implements Step {
     }
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
-        List<String> obstacles = LeaveObstacles.of(plan, look.before(round, plan, membership));
+        List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
         if (!obstacles.isEmpty()) {
             return heldUp(round, plan, obstacles);
         }
@@ -149,19 +135,17 @@ final class LeaveCluster implements Step {
 
     /** Reports obstacles as temporary. The request has not been sent, and a new obstacle may clear in a moment. */
     private Outcome heldUp(NodeRound round, LeavePlan plan, List<String> obstacles) {
-        steps.recordWait(round.assignment(), plan, obstacles);
+        steps.recordWait(round.context(), plan, obstacles);
         return round.disturbed(LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 
     private void passPointOfNoReturn(NodeRound round, LeavePlan plan) {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
-        Map<String, Map<String, Long>> recovered = members.recoveredBlocks(plan.cluster(), counting, round.runner());
+        Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
         records.change(round.runId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.runId(), plan.node());
-        transcript.note(
-                round.runId(),
-                "%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
+        round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
     }
 
     private static Reading<ActReceipt> sendRequest(NodeRound round, LeavePlan plan) {
@@ -194,24 +178,22 @@ final class LeaveCluster implements Step {
     private void takeBack(NodeRound round, LeavePlan plan) {
         records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
         transcript.clearPointOfNoReturn(round.runId());
-        transcript.note(round.runId(), "%s has not taken the request to leave".formatted(plan.node()));
+        round.note("%s has not taken the request to leave".formatted(plan.node()));
     }
 
     private Outcome awaitLeave(NodeRound round, LeavePlan plan, Reading<Openness> openness) {
         Reading<Member> member = round.readMember();
-        Map<String, Reading<Member>> survivors = members.probeEach(plan.cluster(), plan.survivors(), round.runner());
+        Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         if (LeaveSteps.isOffTheNetwork(member)
                 && LeaveProof.of(plan, member, survivors) instanceof LeaveProof.LeaveVerdict.LeftUncleanly) {
-            transcript.note(
-                    round.runId(),
-                    "%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
+            round.note("%s cannot be reached, and the members that stay say that it is gone".formatted(plan.node()));
             return Outcome.done(Map.of("leftCleanly", false));
         }
         return waitFor(round, plan, LeaveWait.explanation(plan, member, openness, survivors));
     }
 
     private Outcome waitFor(NodeRound round, LeavePlan plan, String reason) {
-        steps.recordWait(round.assignment(), plan, List.of(reason));
-        return steps.again(round.assignment());
+        steps.recordWait(round.context(), plan, List.of(reason));
+        return steps.again(round.context());
     }
 }

@@ -7,28 +7,20 @@ import io.quiesce.vxvm.cluster.Actor;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.AgreedUse;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.springframework.stereotype.Component;
 
 /** Collects the input for {@link LeaveObstacles}. */
-@Component
 final class LeaveProbe {
 
-    private final ClusterMembers members;
-
-    LeaveProbe(ClusterMembers members) {
-
-        this.members = members;
-    }
+    private LeaveProbe() {}
 
     /** @param own the membership that the caller has just read from the node */
-    BeforeLeave before(NodeRound round, LeavePlan plan, Reading<Membership> own) {
+    static BeforeLeave before(NodeRound round, LeavePlan plan, Reading<Membership> own) {
         if (own instanceof NotRead<Membership> silent) {
             return new BeforeLeave(
                     own, Map.of(), Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
@@ -40,7 +32,7 @@ final class LeaveProbe {
                 .orElse(List.of());
         return new BeforeLeave(
                 own,
-                members.memberships(plan.cluster(), plan.survivors(), round.runner()),
+                round.members().memberships(plan.cluster(), plan.survivors()),
                 plan.actor() == Actor.VCS ? Optional.of(round.readServiceGroups()) : Optional.empty(),
                 openness,
                 agreed.isForced(),

@@ -3,13 +3,11 @@ package io.quiesce.vxvm.steps.leave;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.DrainRow;
-import io.quiesce.steps.plan.ApprovedPlan;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.AgreedUse;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
@@ -33,31 +31,24 @@ final class ProveVolumesClosed implements Step {
     /** An unmount that has just returned may still hold its volume for a moment. */
     private static final Duration LINGERING = Duration.ofSeconds(5);
 
-    private final ApprovedPlan plans;
-
     private final LeaveSteps steps;
 
-    private final Transcript transcript;
-
-    ProveVolumesClosed(ApprovedPlan plans, LeaveSteps steps, Transcript transcript) {
-        this.plans = plans;
+    ProveVolumesClosed(LeaveSteps steps) {
 
         this.steps = steps;
-
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
         Reading<Openness> look = round.readOpenness();
         if (look instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
         Openness openness = look.orElseThrow();
         if (openness.allClosed()) {
-            transcript.note(round.runId(), VxvmStepSentences.allClosed(plan.node(), openness));
+            round.note(VxvmStepSentences.allClosed(plan.node(), openness));
             return Outcome.done();
         }
         return requireConsent(round, plan.node(), HeldVolumes.all(plan.node(), openness));
@@ -67,9 +58,7 @@ final class ProveVolumesClosed implements Step {
         AgreedUse agreed = round.agreedUse();
         List<DrainRow> unagreed = agreed.uncovered(open);
         if (agreed.isForced() && unagreed.isEmpty()) {
-            transcript.note(
-                    round.runId(),
-                    VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
+            round.note(VxvmStepSentences.leavesAnyway(node, agreed.confirmedBy().orElseThrow(), open));
             return Outcome.done();
         }
         return round.againWithin(

@@ -1,12 +1,11 @@
 package io.quiesce.vxvm.steps.leave;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -28,25 +27,23 @@ final class SampleOpenVolumes implements Step {
     /** The name under which the transcript stores this drain's samples. */
     static final String DRAIN = "volumes";
 
-    private final ApprovedPlan plans;
     private final LeaveSteps steps;
     private final Drains drains;
 
-    SampleOpenVolumes(ApprovedPlan plans, LeaveSteps steps, Drains drains) {
-        this.plans = plans;
+    SampleOpenVolumes(LeaveSteps steps, Drains drains) {
         this.steps = steps;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof Reading.NotRead<Openness> silent) {
             return round.unanswered(silent);
         }
         Openness open = openness.orElseThrow();
-        return drains.sampled(assignment, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
+        return drains.sampled(context, DRAIN, "holders", HeldVolumes.users(plan.node(), open));
     }
 }

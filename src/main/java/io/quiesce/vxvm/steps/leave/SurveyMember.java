@@ -2,15 +2,13 @@ package io.quiesce.vxvm.steps.leave;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
@@ -48,16 +46,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyMember implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
-    private final ClusterMembers members;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyMember(Leases leases, Inventory inventory, ClusterMembers members, ApprovedPlan plans, HostCheck hosts) {
-        this.leases = leases;
-        this.inventory = inventory;
-        this.members = members;
+    SurveyMember(ApprovedPlan plans, HostCheck hosts) {
         this.plans = plans;
         this.hosts = hosts;
     }
@@ -68,31 +60,31 @@ final class SurveyMember implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
-        Cluster cluster = inventory.require(lease.cluster());
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
         String node = lease.setting("node");
-        LeaveSurvey survey = survey(assignment, cluster, node);
+        LeaveSurvey survey = survey(context, cluster, node);
         LeavePlan plan =
                 LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
         List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
                 .flatMap(look -> look.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        List<Finding> findings = hosts.addTo(LeaveFindings.of(cluster, survey, plan), assignment, answering, List.of());
+        List<Finding> findings = hosts.addTo(LeaveFindings.of(cluster, survey, plan), context, answering, List.of());
         SurveyedLeave surveyed = new SurveyedLeave(plan, findings);
         ShownPlan shown =
-                plans.keep(assignment.runId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
+                plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 
-    private LeaveSurvey survey(Assignment assignment, Cluster cluster, String node) {
+    private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {
         Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> looks = new TreeMap<>(members.probeAll(cluster.name(), assignment.runner()));
-        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(assignment.runner()).read(target));
+        Map<String, Reading<Member>> looks = new TreeMap<>(new ClusterMembers(context).probeAll());
+        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(context.runner()).read(target));
         Set<String> running = new TreeSet<>();
         Map<String, String> unknown = new TreeMap<>();
-        Applications applications = new Applications(assignment.runner());
+        Applications applications = new Applications(context.runner());
         for (Application application : cluster.applications()) {
             Reading<Boolean> runs = applications.runs(target, application);
             if (runs instanceof Reading.NotRead<Boolean> failed) {
@@ -103,7 +95,7 @@ final class SurveyMember implements PlanSurvey {
         }
         Reading<Member> leaving = looks.remove(node);
         List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Membership>> later = members.memberships(cluster.name(), nodes, assignment.runner());
+        Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
         return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown);
     }
 }

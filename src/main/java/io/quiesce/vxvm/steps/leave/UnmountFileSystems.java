@@ -4,16 +4,14 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.VOLUMES_OPEN;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
 import io.quiesce.steps.drain.DrainRow;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.PrimaryMove;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -48,31 +46,27 @@ import org.springframework.stereotype.Component;
 @Component
 final class UnmountFileSystems implements Step {
 
-    private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
 
-    UnmountFileSystems(ApprovedPlan plans, LeaveRecords records, ClusterMembers members, LeaveSteps steps) {
-        this.plans = plans;
+    UnmountFileSystems(LeaveRecords records, LeaveSteps steps) {
         this.records = records;
-        this.members = members;
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
         // a file system leaves the mount table before umount has written its data
-        return records.of(assignment.runId()).mounts().stream()
+        return records.of(context.runId()).mounts().stream()
                 .map(mount -> round.awaitEnd(Mounts.unmount(mount), "The unmount of " + mount.point()))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .orElseGet(() -> unmountNext(assignment, round, plan));
+                .orElseGet(() -> unmountNext(round, plan));
     }
 
-    private Outcome unmountNext(Assignment assignment, NodeRound round, LeavePlan plan) {
+    private Outcome unmountNext(NodeRound round, LeavePlan plan) {
         Reading<Openness> openness = round.readOpenness();
         if (openness instanceof NotRead<Openness> silent) {
             return round.unanswered(silent);
@@ -85,18 +79,18 @@ final class UnmountFileSystems implements Step {
         }
         Openness open = openness.orElseThrow();
         List<DrainRow> notAgreed = round.agreedUse().uncovered(HeldVolumes.users(plan.node(), open));
-        Set<String> alone = mountedOnlyHere(assignment, plan, open);
+        Set<String> alone = mountedOnlyHere(round, plan, open);
         return act(round, plan, Unmounting.next(plan, alone, open, notAgreed, groups.flatMap(Reading::asOptional)));
     }
 
     /** Returns the mount points whose primary is the node and that no survivor has mounted. */
-    private Set<String> mountedOnlyHere(Assignment assignment, LeavePlan plan, Openness open) {
+    private static Set<String> mountedOnlyHere(NodeRound round, LeavePlan plan, Openness open) {
         return plan.primaries().stream()
                 .map(PrimaryMove::point)
                 .filter(point -> Unmounting.isPrimary(plan, open, point))
-                .filter(point ->
-                        Unmounting.isAlone(members.mounted(plan.cluster(), plan.survivors(), point, assignment.runner())
-                                .values()))
+                .filter(point -> Unmounting.isAlone(round.members()
+                        .mounted(plan.cluster(), plan.survivors(), point)
+                        .values()))
                 .collect(Collectors.toSet());
     }
 

@@ -3,23 +3,20 @@ package io.quiesce.vxvm.steps.leave;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Sample;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveProof;
 import io.quiesce.vxvm.plan.LeaveProof.LeaveVerdict;
 import io.quiesce.vxvm.probes.RecoveredBlocks;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
@@ -57,42 +54,28 @@ final class VerifyLeave implements Step {
     /** A node counts as crashed once it is silent after this many {@link VxvmSettings#settleFor} periods. */
     private static final int SILENCES = 3;
 
-    private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final VxvmSettings settings;
     private final Drains drains;
-    private final Transcript transcript;
 
-    VerifyLeave(
-            ApprovedPlan plans,
-            LeaveRecords records,
-            ClusterMembers members,
-            LeaveSteps steps,
-            VxvmSettings settings,
-            Drains drains,
-            Transcript transcript) {
-        this.plans = plans;
+    VerifyLeave(LeaveRecords records, LeaveSteps steps, VxvmSettings settings, Drains drains) {
         this.records = records;
-        this.members = members;
         this.steps = steps;
         this.settings = settings;
         this.drains = drains;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
-        Map<String, Reading<Member>> survivors =
-                members.probeEach(plan.cluster(), plan.survivors(), assignment.runner());
+        Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
-        Optional<Instant> cleanSince = cleanSince(recordVerdict(assignment, plan, verdict));
+        Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));
         if (cleanSince.isPresent()) {
-            return steps.timeSince(cleanSince.get()).compareTo(settings.settleFor()) < 0
+            return Duration.between(cleanSince.get(), context.now()).compareTo(settings.settleFor()) < 0
                     ? Outcome.again(settings.settleFor())
                     : finishByCounters(round, plan, member, survivors);
         }
@@ -100,16 +83,16 @@ final class VerifyLeave implements Step {
         if (verdict instanceof LeaveVerdict.LeftUncleanly unclean && (!silent || LeaveSteps.isOffTheNetwork(member))) {
             // a host that is silent for a moment has not crashed
             Duration patience = settings.settleFor().multipliedBy(SILENCES);
-            boolean mayComeBack = silent && steps.timeSince(assignment.since()).compareTo(patience) < 0;
+            boolean mayComeBack = silent && context.waited().compareTo(patience) < 0;
             return mayComeBack ? Outcome.again(settings.settleFor()) : finish(round, member, false, unclean.why());
         }
         return round.againOrFailed(LeaveSteps.sentence(doubt(verdict).orElseThrow()));
     }
 
     /** Records the verdict as a sample, which is empty for a clean leave. Returns the samples so far. */
-    private List<Sample> recordVerdict(Assignment assignment, LeavePlan plan, LeaveVerdict verdict) {
+    private List<Sample> recordVerdict(StepContext context, LeavePlan plan, LeaveVerdict verdict) {
         Optional<DrainRow> row = doubt(verdict).map(why -> new DrainRow(why, plan.node(), "in doubt"));
-        return drains.keep(assignment, "proof", "doubts", row.stream().toList());
+        return drains.keep(context, "proof", "doubts", row.stream().toList());
     }
 
     private static Optional<String> doubt(LeaveVerdict verdict) {
@@ -130,7 +113,8 @@ final class VerifyLeave implements Step {
             NodeRound round, LeavePlan plan, Reading<Member> member, Map<String, Reading<Member>> survivors) {
         Map<String, Map<String, Long>> before = records.of(round.runId()).recovered();
         Set<String> grown = new TreeSet<>();
-        members.recoveredBlocks(plan.cluster(), before.keySet(), round.runner())
+        round.members()
+                .recoveredBlocks(plan.cluster(), before.keySet())
                 .forEach((name, blocks) -> grown.addAll(
                         RecoveredBlocks.grownGroups(before.getOrDefault(name, Map.of()), blocks, plan.recovering())));
         String evidence = grown.isEmpty()
@@ -145,18 +129,16 @@ final class VerifyLeave implements Step {
             stopLeaveCommand(round);
         }
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
-        transcript.note(round.runId(), round.node().node() + verdict + evidence);
-        member.flatMap(BeforeReboot::warning).ifPresent(warning -> transcript.note(round.runId(), warning));
+        round.note(round.node().node() + verdict + evidence);
+        member.flatMap(BeforeReboot::warning).ifPresent(warning -> round.note(warning));
         return Outcome.done(Map.of("leftCleanly", cleanly));
     }
 
     private void stopLeaveCommand(NodeRound round) {
         CommandResult ended = round.runner().stop(round.node(), Origin.runPrefix(round.runId()));
         if (!(ended instanceof Exited exited && exited.ok())) {
-            transcript.note(
-                    round.runId(),
-                    "%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
-                            .formatted(round.node().node(), Reading.endingText(ended)));
+            round.note("%s: the directory of what asked it to leave may be left there, below ~/.quiesce: %s"
+                    .formatted(round.node().node(), Reading.endingText(ended)));
         }
     }
 }

@@ -3,12 +3,11 @@ package io.quiesce.vxvm.steps.leave;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.LEAVE_BLOCKED;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveProof;
@@ -37,30 +36,26 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitUntilNodeMayLeave implements Step {
 
-    private final ApprovedPlan plans;
-    private final LeaveProbe look;
     private final LeaveSteps steps;
 
-    WaitUntilNodeMayLeave(ApprovedPlan plans, LeaveProbe look, LeaveSteps steps) {
-        this.plans = plans;
-        this.look = look;
+    WaitUntilNodeMayLeave(LeaveSteps steps) {
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        LeavePlan plan = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        List<String> obstacles = LeaveObstacles.of(plan, look.before(round, plan, membership));
+        List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }
-        steps.recordWait(assignment, plan, obstacles);
+        steps.recordWait(context, plan, obstacles);
         return round.againWithin(
-                Duration.parse(assignment.input("drainLimit")), LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
+                Duration.parse(context.input("drainLimit")), LEAVE_BLOCKED, VxvmStepSentences.notAsked(obstacles));
     }
 }

@@ -1,13 +1,11 @@
 package io.quiesce.vxvm.steps.recovery;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.lease.Leases;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.DrainRow;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
@@ -32,30 +30,18 @@ import org.springframework.stereotype.Component;
 @Component
 final class AssessRecovery implements Step {
 
-    private final Leases leases;
-    private final ClusterMembers members;
-    private final Transcript transcript;
-
-    AssessRecovery(Leases leases, ClusterMembers members, Transcript transcript) {
-        this.leases = leases;
-        this.members = members;
-        this.transcript = transcript;
-    }
-
     @Override
-    public Outcome run(Assignment assignment) {
-        String runId = assignment.runId();
-        String cluster = leases.ofRun(runId).cluster();
-        Map<String, Reading<Member>> looks = members.probeAll(cluster, assignment.runner());
+    public Outcome run(StepContext context) {
+        String cluster = context.lease().cluster();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
         Recovery recovery = Recovery.of(looks);
-        new TreeMap<>(recovery.silentNodes())
-                .forEach((node, why) -> transcript.note(runId, silenceSentence(node, looks, why)));
+        new TreeMap<>(recovery.silentNodes()).forEach((node, why) -> context.note(silenceSentence(node, looks, why)));
         for (DrainRow row : RecoveryRows.of(recovery)) {
-            transcript.note(runId, "%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
+            context.note("%s needs recovery (%s); %s".formatted(row.what(), row.state(), row.left()));
         }
         boolean whole = recovery.isWhole(looks.keySet());
         if (whole) {
-            transcript.note(runId, "No volume of %s needs recovery.".formatted(cluster));
+            context.note("No volume of %s needs recovery.".formatted(cluster));
         }
         return Outcome.done(Map.of("needsRecovery", !whole));
     }

@@ -4,16 +4,13 @@ import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Leases;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.cluster.Recovery;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -30,33 +27,19 @@ import org.springframework.stereotype.Component;
 @Component
 public final class SampleRecovery implements Step {
 
-    private final Leases leases;
-    private final Inventory inventory;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Drains drains;
-    private final Transcript transcript;
 
-    SampleRecovery(
-            Leases leases,
-            Inventory inventory,
-            ClusterMembers members,
-            LeaveSteps steps,
-            Drains drains,
-            Transcript transcript) {
-        this.leases = leases;
-        this.inventory = inventory;
-        this.members = members;
+    SampleRecovery(LeaveSteps steps, Drains drains) {
         this.steps = steps;
         this.drains = drains;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        String name = leases.ofRun(assignment.runId()).cluster();
-        Optional<Cluster> cluster = inventory.cluster(name);
-        return cluster.isPresent() ? sample(assignment, cluster.get()) : clusterIsGone(name);
+    public Outcome run(StepContext context) {
+        String name = context.lease().cluster();
+        Optional<Cluster> cluster = context.findCluster();
+        return cluster.isPresent() ? sample(context, cluster.get()) : clusterIsGone(name);
     }
 
     /** Fails instead of throwing, so that the operator can go on. A run past the point of no return cannot abort. */
@@ -68,17 +51,17 @@ public final class SampleRecovery implements Step {
                 "The inventory has no cluster %s any more, so no member can be asked.".formatted(cluster)));
     }
 
-    private Outcome sample(Assignment assignment, Cluster cluster) {
+    private Outcome sample(StepContext context, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Recovery recovery = Recovery.of(members.probeAll(cluster.name(), assignment.runner()));
+        Recovery recovery = Recovery.of(new ClusterMembers(context).probeAll());
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
-            return steps.round(this, assignment, new Target(cluster.name(), silent))
+            return steps.round(this, context, new Target(cluster.name(), silent))
                     .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
         if (recovery.volumes().isEmpty()) {
-            transcript.note(assignment.runId(), VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
+            context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
-        return drains.sampledWithProgress(assignment, "recovery", "volumes", RecoveryRows.of(recovery));
+        return drains.sampledWithProgress(context, "recovery", "volumes", RecoveryRows.of(recovery));
     }
 }

@@ -3,17 +3,15 @@ package io.quiesce.vxvm.steps.recovery;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.RECOVERY_IN_PROGRESS;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.RejoinPlan;
@@ -39,37 +37,31 @@ import org.springframework.stereotype.Component;
 @Component
 final class WaitForRecovery implements Step {
 
-    private final ApprovedPlan plans;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Drains drains;
 
-    WaitForRecovery(ApprovedPlan plans, ClusterMembers members, LeaveSteps steps, Drains drains) {
-        this.plans = plans;
-        this.members = members;
+    WaitForRecovery(LeaveSteps steps, Drains drains) {
         this.steps = steps;
         this.drains = drains;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
-        Map<String, Reading<Member>> looks = members.probeEach(plan.cluster(), plan.members(), assignment.runner());
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        Map<String, Reading<Member>> looks = round.members().probeEach(plan.cluster(), plan.members());
         if (Member.answeredAmong(looks).isEmpty()) {
             Reading<Member> first = looks.values().iterator().next();
             return round.on(plan.members().get(0)).unanswered((Reading.NotRead<Member>) first);
         }
         List<DrainRow> rows = reasonsToWait(looks);
-        drains.keep(assignment, "join", "reasons", rows);
+        drains.keep(context, "join", "reasons", rows);
         if (rows.isEmpty()) {
             return Outcome.done();
         }
         return round.on(plan.members().get(0))
                 .againWithin(
-                        LeaveSteps.drainLimit(assignment),
-                        RECOVERY_IN_PROGRESS,
-                        VxvmStepSentences.nobodyAdmitted(rows));
+                        LeaveSteps.drainLimit(context), RECOVERY_IN_PROGRESS, VxvmStepSentences.nobodyAdmitted(rows));
     }
 
     private static List<DrainRow> reasonsToWait(Map<String, Reading<Member>> looks) {

@@ -2,13 +2,12 @@ package io.quiesce.vxvm.steps.rejoin;
 
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -34,26 +33,24 @@ final class BringGroupsBack implements Step {
     private static final String SKIPPING = "What is not back stays where it is.";
 
     private final TakenFromNode takenFromNode;
-    private final Inventory inventory;
     private final LeaveSteps steps;
 
-    BringGroupsBack(TakenFromNode takenFromNode, Inventory inventory, LeaveSteps steps) {
+    BringGroupsBack(TakenFromNode takenFromNode, LeaveSteps steps) {
         this.takenFromNode = takenFromNode;
-        this.inventory = inventory;
         this.steps = steps;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        NodeToRestore taken = takenFromNode.of(assignment);
-        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(StepContext context) {
+        NodeToRestore taken = takenFromNode.of(context);
+        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
         return GroupsBack.bringNext(round, taken, group -> !group.mounts())
                 .orElseGet(() -> startNextApplication(round, taken.record()));
     }
 
     private Outcome startNextApplication(NodeRound round, LeaveRecord record) {
         for (String name : LeaveRecord.lastFirst(record.applications())) {
-            Optional<Application> application = application(round.node().cluster(), name);
+            Optional<Application> application = application(round.context(), name);
             if (application.isEmpty()) {
                 return round.failed(
                         NOT_IN_INVENTORY, "%s was halted and is not in the inventory any more.".formatted(name));
@@ -71,8 +68,8 @@ final class BringGroupsBack implements Step {
         return Outcome.done();
     }
 
-    private Optional<Application> application(String cluster, String name) {
-        return inventory.cluster(cluster).map(Cluster::applications).orElse(List.of()).stream()
+    private static Optional<Application> application(StepContext context, String name) {
+        return context.findCluster().map(Cluster::applications).orElse(List.of()).stream()
                 .filter(application -> application.name().equals(name))
                 .findFirst();
     }

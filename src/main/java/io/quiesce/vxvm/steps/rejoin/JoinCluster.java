@@ -3,14 +3,13 @@ package io.quiesce.vxvm.steps.rejoin;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STALE_RECOVERY_MARK;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.cluster.Actor;
@@ -23,7 +22,6 @@ import io.quiesce.vxvm.plan.JoinProof;
 import io.quiesce.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
 import io.quiesce.vxvm.steps.recovery.RecoveryRows;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -65,53 +63,43 @@ final class JoinCluster implements Step {
 
     private static final String DRAIN = "join";
 
-    private final ApprovedPlan plans;
     private final LeaveRecords records;
-    private final ClusterMembers members;
     private final LeaveSteps steps;
     private final Drains drains;
     private final Transcript transcript;
 
-    JoinCluster(
-            ApprovedPlan plans,
-            LeaveRecords records,
-            ClusterMembers members,
-            LeaveSteps steps,
-            Drains drains,
-            Transcript transcript) {
-        this.plans = plans;
+    JoinCluster(LeaveRecords records, LeaveSteps steps, Drains drains, Transcript transcript) {
         this.records = records;
-        this.members = members;
         this.steps = steps;
         this.drains = drains;
         this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
-        NodeRound round = steps.round(this, assignment, plan.target());
+    public Outcome run(StepContext context) {
+        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
         Reading<Member> own = round.readMember();
-        Map<String, Reading<Member>> others = members.probeEach(plan.cluster(), plan.members(), assignment.runner());
+        Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
-            return finish(assignment, plan.node(), others);
+            return finish(context, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
             return round.unanswered(silent);
         }
         Membership membership = own.orElseThrow().membership();
-        if (assignment.round() > 0 && JoinProof.wasTurnedAway(membership)) {
+        if (context.round() > 0 && JoinProof.wasTurnedAway(membership)) {
             new Clustering(round.runner()).forgetJoin(round.node());
             return joinAfterRecovery(round, plan, notJoined, Recovery.of(others));
         }
         return membership.state() == MembershipState.OUT ? join(round, plan, notJoined) : awaitJoin(round, notJoined);
     }
 
-    private Outcome finish(Assignment assignment, String node, Map<String, Reading<Member>> others) {
-        drains.keep(assignment, DRAIN, "reasons", List.of());
-        transcript.note(assignment.runId(), node + " is a member: " + VxvmStepSentences.agreementClause(others));
-        records.change(assignment.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+    private Outcome finish(StepContext context, String node, Map<String, Reading<Member>> others) {
+        drains.keep(context, DRAIN, "reasons", List.of());
+        context.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
+        records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
         return Outcome.done();
     }
 
@@ -120,8 +108,9 @@ final class JoinCluster implements Step {
             return waitWithoutLimit(round, verdict.why(), RecoveryRows.of(recovery));
         }
         List<Sample> samples = transcript.samples(round.runId(), DRAIN);
-        Duration quiet = steps.timeSince(quietSince(round.assignment().since(), samples));
-        return quiet.compareTo(LeaveSteps.drainLimit(round.assignment())) < 0
+        Duration quiet = Duration.between(
+                quietSince(round.context().since(), samples), round.context().now());
+        return quiet.compareTo(LeaveSteps.drainLimit(round.context())) < 0
                 ? join(round, plan, verdict)
                 : round.failed(STALE_RECOVERY_MARK, VxvmStepSentences.refusedForNothing(quiet));
     }
@@ -144,7 +133,7 @@ final class JoinCluster implements Step {
     }
 
     private Outcome awaitJoin(NodeRound round, NotJoined verdict) {
-        if (verdict instanceof JoinVerdict.NotAdmitted && round.assignment().round() > 0) {
+        if (verdict instanceof JoinVerdict.NotAdmitted && round.context().round() > 0) {
             return round.refused("The node was not admitted", verdict.why());
         }
         if (verdict instanceof JoinVerdict.JoinPending) {
@@ -156,14 +145,14 @@ final class JoinCluster implements Step {
 
     private Outcome waitWithoutLimit(NodeRound round, String reason, List<DrainRow> recovering) {
         recordWait(round, reason, recovering);
-        return steps.again(round.assignment());
+        return steps.again(round.context());
     }
 
     /** Records a sample with one row for the reason and one for each volume in recovery. */
     private void recordWait(NodeRound round, String reason, List<DrainRow> recovering) {
         List<DrainRow> rows = new ArrayList<>(recovering);
         rows.add(0, new DrainRow(reason, round.node().node(), "waits"));
-        drains.keep(round.assignment(), DRAIN, "reasons", rows);
+        drains.keep(round.context(), DRAIN, "reasons", rows);
     }
 
     /** Returns the time of the last sample with a volume in recovery, or {@code begun} if there is no later one. */

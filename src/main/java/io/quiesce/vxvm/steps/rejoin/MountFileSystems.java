@@ -2,10 +2,10 @@ package io.quiesce.vxvm.steps.rejoin;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -44,9 +44,9 @@ final class MountFileSystems implements Step {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        NodeToRestore taken = takenFromNode.of(assignment);
-        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(StepContext context) {
+        NodeToRestore taken = takenFromNode.of(context);
+        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
         List<ClusterMount> mounts = LeaveRecord.lastFirst(taken.record().mounts());
         return GroupsBack.bringNext(round, taken, GroupMove::mounts).orElseGet(() -> mountNext(round, mounts));
     }

@@ -2,11 +2,10 @@ package io.quiesce.vxvm.steps.rejoin;
 
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -35,19 +34,17 @@ final class MovePrimariesBack implements Step {
     private final TakenFromNode takenFromNode;
     private final LeaveRecords records;
     private final LeaveSteps steps;
-    private final Transcript transcript;
 
-    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, LeaveSteps steps, Transcript transcript) {
+    MovePrimariesBack(TakenFromNode takenFromNode, LeaveRecords records, LeaveSteps steps) {
         this.takenFromNode = takenFromNode;
         this.records = records;
         this.steps = steps;
-        this.transcript = transcript;
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        NodeToRestore taken = takenFromNode.of(assignment);
-        NodeRound round = steps.round(this, assignment, taken.node()).skippedBy(SKIPPING);
+    public Outcome run(StepContext context) {
+        NodeToRestore taken = takenFromNode.of(context);
+        NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
         if (taken.record().primaries().isEmpty()) {
             return closeRecord(round, taken);
         }
@@ -70,8 +67,7 @@ final class MovePrimariesBack implements Step {
         records.change(round.runId(), record -> record.withLeave(LeaveProgress.BACK));
         String node = taken.node().node();
         List<String> things = ListWhatWasTaken.names(taken.record());
-        transcript.note(
-                round.runId(),
+        round.note(
                 things.isEmpty()
                         ? "Nothing was put back on %s: nothing is on record as taken from it%s"
                                 .formatted(node, offlineGroupsClause(round, taken))

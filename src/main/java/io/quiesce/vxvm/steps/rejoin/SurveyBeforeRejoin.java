@@ -1,13 +1,11 @@
 package io.quiesce.vxvm.steps.rejoin;
 
 import io.quiesce.command.Reading;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.TimeFormat;
 import io.quiesce.steps.hosts.HostCheck;
@@ -43,23 +41,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyBeforeRejoin implements PlanSurvey {
 
-    private final Leases leases;
-    private final Inventory inventory;
-    private final ClusterMembers members;
     private final LeaveRecords records;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyBeforeRejoin(
-            Leases leases,
-            Inventory inventory,
-            ClusterMembers members,
-            LeaveRecords records,
-            ApprovedPlan plans,
-            HostCheck hosts) {
-        this.leases = leases;
-        this.inventory = inventory;
-        this.members = members;
+    SurveyBeforeRejoin(LeaveRecords records, ApprovedPlan plans, HostCheck hosts) {
         this.records = records;
         this.plans = plans;
         this.hosts = hosts;
@@ -71,11 +57,11 @@ final class SurveyBeforeRejoin implements PlanSurvey {
     }
 
     @Override
-    public Outcome run(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
-        Cluster cluster = inventory.require(lease.cluster());
+    public Outcome run(StepContext context) {
+        Lease lease = context.lease();
+        Cluster cluster = context.cluster();
         String node = lease.setting("node");
-        Map<String, Reading<Member>> looks = members.probeAll(cluster.name(), assignment.runner());
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
         Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
@@ -83,8 +69,8 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 .flatMap(look -> look.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, assignment, answering, List.of()));
-        ShownPlan shown = plans.keep(assignment.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
+        SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, context, answering, List.of()));
+        ShownPlan shown = plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

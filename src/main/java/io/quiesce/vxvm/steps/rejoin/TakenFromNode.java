@@ -1,11 +1,9 @@
 package io.quiesce.vxvm.steps.rejoin;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
-import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
@@ -18,24 +16,20 @@ import org.springframework.stereotype.Component;
 @Component
 final class TakenFromNode {
 
-    private final Leases leases;
     private final LeaveRecords records;
-    private final ApprovedPlan plans;
 
-    TakenFromNode(Leases leases, LeaveRecords records, ApprovedPlan plans) {
-        this.leases = leases;
+    TakenFromNode(LeaveRecords records) {
         this.records = records;
-        this.plans = plans;
     }
 
-    NodeToRestore of(Assignment assignment) {
-        Lease lease = leases.ofRun(assignment.runId());
+    NodeToRestore of(StepContext context) {
+        Lease lease = context.lease();
         Target node = new Target(lease.cluster(), lease.setting("node"));
         if (!Originals.isOf(lease.runbook(), SurveyedRejoin.REJOIN)) {
-            LeavePlan own = plans.of(assignment.runId(), SurveyedLeave.class).plan();
-            return new NodeToRestore(node, own.host(), records.of(assignment.runId()));
+            LeavePlan own = context.approvedPlan(SurveyedLeave.class).plan();
+            return new NodeToRestore(node, own.host(), records.of(context.runId()));
         }
-        RejoinPlan plan = plans.of(assignment.runId(), SurveyedRejoin.class).plan();
+        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
         return new NodeToRestore(
                 node, plan.host(), plan.leaveRun().isEmpty() ? LeaveRecord.EMPTY : records.of(plan.leaveRun()));
     }

@@ -1,11 +1,9 @@
 package io.quiesce.vxvm.steps.state;
 
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Node;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.probes.MemberProbe;
@@ -16,49 +14,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.springframework.stereotype.Component;
 
 /** Probes the nodes of a VxVM cluster in parallel. Unparseable output yields "not read" instead of an exception. */
-@Component
-public final class ClusterMembers {
-
-    private final Inventory inventory;
-    private final FanOut fanOut;
-
-    ClusterMembers(Inventory inventory, FanOut fanOut) {
-        this.inventory = inventory;
-        this.fanOut = fanOut;
-    }
+public record ClusterMembers(StepContext context) {
 
     /** All nodes of the inventory, by name. */
-    public Map<String, Reading<Member>> probeAll(String cluster, CommandRunner runner) {
-        List<Node> nodes = inventory.require(cluster).nodes();
-        return probeEach(cluster, nodes.stream().map(Node::name).toList(), runner);
+    public Map<String, Reading<Member>> probeAll() {
+        Cluster cluster = context.cluster();
+        return probeEach(cluster.name(), cluster.nodeNames());
     }
 
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
-    public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes, CommandRunner runner) {
-        return probeEach(cluster, nodes, new MemberProbe(runner)::read);
+    public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes) {
+        return probeEach(cluster, nodes, new MemberProbe(context.runner())::read);
     }
 
-    public Map<String, Reading<Membership>> memberships(
-            String cluster, Collection<String> nodes, CommandRunner runner) {
-        return probeEach(cluster, nodes, new MemberProbe(runner)::membership);
+    public Map<String, Reading<Membership>> memberships(String cluster, Collection<String> nodes) {
+        return probeEach(cluster, nodes, new MemberProbe(context.runner())::membership);
     }
 
     /** Returns the number of recovered blocks by node and disk group. Omits nodes that cannot be read. */
-    public Map<String, Map<String, Long>> recoveredBlocks(
-            String cluster, Collection<String> nodes, CommandRunner runner) {
+    public Map<String, Map<String, Long>> recoveredBlocks(String cluster, Collection<String> nodes) {
         Map<String, Map<String, Long>> counts = new TreeMap<>();
-        probeEach(cluster, nodes, new RecoveredBlocks(runner)::read)
+        probeEach(cluster, nodes, new RecoveredBlocks(context.runner())::read)
                 .forEach((node, reading) -> reading.asOptional().ifPresent(blocks -> counts.put(node, blocks)));
         return counts;
     }
 
     /** Asks each node whether it has a cluster file system mounted at {@code point}. */
-    public Map<String, Reading<Boolean>> mounted(
-            String cluster, Collection<String> nodes, String point, CommandRunner runner) {
-        return probeEach(cluster, nodes, target -> new Mounts(runner).isMounted(target, point));
+    public Map<String, Reading<Boolean>> mounted(String cluster, Collection<String> nodes, String point) {
+        return probeEach(cluster, nodes, target -> new Mounts(context.runner()).isMounted(target, point));
     }
 
     private <T> Map<String, Reading<T>> probeEach(
@@ -66,7 +51,8 @@ public final class ClusterMembers {
         Map<String, Reading<T>> readings = new TreeMap<>();
         if (!nodes.isEmpty()) {
             List<Target> targets = Target.listOf(cluster, nodes);
-            fanOut.over(targets, target -> Reading.readable(() -> probe.apply(target)))
+            context.fanOut()
+                    .over(targets, target -> Reading.readable(() -> probe.apply(target)))
                     .forEach((target, reading) -> readings.put(target.node(), reading));
         }
         return readings;

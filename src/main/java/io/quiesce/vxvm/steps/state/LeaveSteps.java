@@ -5,9 +5,9 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
 import io.quiesce.execution.SentChanges;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange;
@@ -17,7 +17,6 @@ import io.quiesce.steps.support.Pauses;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.vxvm.plan.LeavePlan;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -36,63 +35,53 @@ public final class LeaveSteps {
     private final Drains drains;
     private final Transcript transcript;
     private final SentChanges changes;
-    private final Clock clock;
 
     public LeaveSteps(
-            Decisions decisions,
-            VxvmSettings settings,
-            Drains drains,
-            Transcript transcript,
-            SentChanges changes,
-            Clock clock) {
+            Decisions decisions, VxvmSettings settings, Drains drains, Transcript transcript, SentChanges changes) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
         this.changes = changes;
-        this.clock = clock;
     }
 
-    public NodeRound round(Step step, Assignment assignment, Target node) {
-        return new NodeRound(this, step.name(), assignment, node, null);
+    public NodeRound round(Step step, StepContext context, Target node) {
+        return new NodeRound(this, step.name(), context, node, null);
     }
 
     SentChanges changes() {
         return changes;
     }
 
-    ApplicationChange change(ApplicationChange.Verb verb, Application application, Assignment assignment) {
-        return new ApplicationChange(verb, application, settings.doneWithin(), assignment, changes);
+    ApplicationChange change(ApplicationChange.Verb verb, Application application, StepContext context) {
+        return new ApplicationChange(verb, application, settings.doneWithin(), context, changes);
     }
 
     /** Returns how long to wait before asking the operator. A diagram from an earlier release may lack this input. */
-    public static Duration drainLimit(Assignment assignment) {
-        return Duration.parse(assignment.inputs().getOrDefault("drainLimit", "PT30M"));
-    }
-
-    public Duration timeSince(Instant moment) {
-        return Duration.between(moment, Instant.now(clock));
+    public static Duration drainLimit(StepContext context) {
+        return Duration.parse(context.inputs().getOrDefault("drainLimit", "PT30M"));
     }
 
     /** Looks again after a while; no thread waits meanwhile. */
-    public Outcome again(Assignment assignment) {
-        return Outcome.again(Pauses.after(timeSince(assignment.since()), MIN_PAUSE, MAX_PAUSE));
+    public Outcome again(StepContext context) {
+        return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
     }
 
     /** Returns the time since the step's last request, if it has reached {@link VxvmSettings#doneWithin}. */
-    Optional<Duration> overdueWait(Assignment assignment) {
-        Duration waited = timeSince(transcript
-                .lastRequest(assignment.runId(), assignment.step(), assignment.since())
-                .orElse(assignment.since()));
+    Optional<Duration> overdueWait(StepContext context) {
+        Instant requested = transcript
+                .lastRequest(context.runId(), context.step(), context.since())
+                .orElse(context.since());
+        Duration waited = Duration.between(requested, context.now());
         return waited.compareTo(settings.doneWithin()) < 0 ? Optional.empty() : Optional.of(waited);
     }
 
     /** Records a sample with the reasons why the node cannot leave yet. An empty list means that the wait is over. */
-    public void recordWait(Assignment assignment, LeavePlan plan, List<String> reasons) {
+    public void recordWait(StepContext context, LeavePlan plan, List<String> reasons) {
         List<DrainRow> rows = reasons.stream()
                 .map(reason -> new DrainRow(reason, plan.node(), "waits"))
                 .toList();
-        drains.keep(assignment, "leave", "reasons", rows);
+        drains.keep(context, "leave", "reasons", rows);
     }
 
     /** Whether the probe could not even be started. False if it started, but failed or could not be parsed. */

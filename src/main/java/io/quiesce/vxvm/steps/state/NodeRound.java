@@ -11,10 +11,10 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange;
@@ -36,24 +36,32 @@ import org.jspecify.annotations.Nullable;
  * each failure. Unparseable output yields "not read" instead of an exception.
  */
 public record NodeRound(
-        LeaveSteps steps, String step, Assignment assignment, Target node, @Nullable String whatSkipMeans) {
+        LeaveSteps steps, String step, StepContext context, Target node, @Nullable String whatSkipMeans) {
 
     /** Returns a copy whose failures tell the operator what a skip means. */
     public NodeRound skippedBy(String meaning) {
-        return new NodeRound(steps, step, assignment, node, meaning);
+        return new NodeRound(steps, step, context, node, meaning);
     }
 
     /** Returns a copy for another node of the same cluster. */
     public NodeRound on(String otherNode) {
-        return new NodeRound(steps, step, assignment, new Target(node.cluster(), otherNode), whatSkipMeans);
+        return new NodeRound(steps, step, context, new Target(node.cluster(), otherNode), whatSkipMeans);
     }
 
     public String runId() {
-        return assignment.runId();
+        return context.runId();
     }
 
     public CommandRunner runner() {
-        return assignment.runner();
+        return context.runner();
+    }
+
+    public void note(String text) {
+        context.note(text);
+    }
+
+    public ClusterMembers members() {
+        return new ClusterMembers(context);
     }
 
     public Reading<Member> readMember() {
@@ -79,7 +87,7 @@ public record NodeRound(
      * @param beforeSending runs only if the command is needed
      */
     public Optional<Outcome> change(ApplicationChange.Verb verb, Application application, Runnable beforeSending) {
-        ApplicationChange change = steps.change(verb, application, assignment);
+        ApplicationChange change = steps.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
             beforeSending.run();
@@ -87,7 +95,7 @@ public record NodeRound(
         }
         return switch (progress.state()) {
             case DONE -> Optional.empty();
-            case DUE, PENDING -> Optional.of(steps.again(assignment));
+            case DUE, PENDING -> Optional.of(steps.again(context));
             case UNANSWERED -> Optional.of(disturbed(progress.reason(), LeaveSteps.sentence(progress.problem())));
             case FAILED -> Optional.of(failed(progress.reason(), LeaveSteps.sentence(progress.problem())));
         };
@@ -95,7 +103,7 @@ public record NodeRound(
 
     /** Sends a change whose end {@link #awaitEnd} can follow. */
     public Reading<ActReceipt> send(Command change) {
-        return ActReceipt.from(steps.changes().send(assignment, node, change));
+        return ActReceipt.from(steps.changes().send(context, node, change));
     }
 
     /**
@@ -105,7 +113,7 @@ public record NodeRound(
      */
     public Optional<Outcome> awaitEnd(Command change, String label) {
         return steps.changes()
-                .latest(assignment, node, change)
+                .latest(context, node, change)
                 .filter(sent -> sent.mayStillRun() || sent.isLost())
                 .map(sent -> sent.isLost()
                         ? failed(CONNECTION_LOST, label + " ended without an exit code, so its effect is unknown.")
@@ -120,17 +128,15 @@ public record NodeRound(
 
     /** Schedules another round, or fails once {@link VxvmSettings#doneWithin} has passed. */
     public Outcome againOrFailed(String ifOverdue) {
-        Optional<Duration> waited = steps.overdueWait(assignment);
+        Optional<Duration> waited = steps.overdueWait(context);
         return waited.isEmpty()
-                ? steps.again(assignment)
+                ? steps.again(context)
                 : failed(TIMED_OUT, "%s That has been so for %s.".formatted(ifOverdue, Durations.text(waited.get())));
     }
 
     /** Schedules another round, or fails once this attempt at the step has lasted for {@code limit}. */
     public Outcome againWithin(Duration limit, FailureReason reason, String ifOverdue) {
-        return steps.timeSince(assignment.since()).compareTo(limit) < 0
-                ? steps.again(assignment)
-                : failed(reason, ifOverdue);
+        return context.waited().compareTo(limit) < 0 ? steps.again(context) : failed(reason, ifOverdue);
     }
 
     public Outcome refused(String text, String refusal) {

@@ -1,7 +1,7 @@
 package io.quiesce.vxvm.steps.state;
 
 import io.quiesce.plan.Finding;
-import io.quiesce.steps.plan.Surveyed;
+import io.quiesce.plan.Surveyed;
 import io.quiesce.vxvm.plan.LeavePlan;
 import java.util.List;
 

@@ -3,7 +3,8 @@ package io.quiesce.openvstorage.steps.flush;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import java.time.Instant;
@@ -17,8 +18,16 @@ class LeftOnVolumesTest {
     @Test
     void probeFilesMayBeLeftOnAVPoolThatLeftTheInventory() {
         Cluster withoutVPools = new Cluster("ovs", OpenVStorage.STACK, List.of(), List.of());
-        Assignment cleanUp = new Assignment(
-                "root", "work", "step", "operator", Map.of(), 0, Instant.EPOCH, new ScriptedCommandRunner());
+        StepContext cleanUp = new StepContext(
+                "root",
+                "work",
+                "step",
+                "operator",
+                Map.of(),
+                0,
+                Instant.EPOCH,
+                new ScriptedCommandRunner(),
+                ServicesForSteps.BARE);
 
         assertThat(LeftOnVolumes.removeProbeFilesAt("e1/vpool1", withoutVPools, cleanUp))
                 .contains("e1/vpool1: files of a probe may be left: the inventory has no vPool vpool1");

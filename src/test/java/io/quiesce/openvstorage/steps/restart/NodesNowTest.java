@@ -3,16 +3,19 @@ package io.quiesce.openvstorage.steps.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.command.CommandResult.Reason;
-import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.openvstorage.node.NodeFacts;
 import io.quiesce.openvstorage.vms.MachineListing;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +54,10 @@ class NodesNowTest {
     }
 
     private NodesNow look(Target... targets) {
-        return NodesNow.probe(List.of(targets), nodes, new FanOut(Runnable::run, 1), CLOCK);
+        StepServices services = ServicesForSteps.of(null, CLOCK);
+        return NodesNow.probe(
+                List.of(targets),
+                new StepContext("run", "work", "Task_Compare", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
     }
 
     @Test

@@ -2,18 +2,20 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.PretendedHost;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.Survey;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,8 +51,10 @@ class EnvironmentProbeTest {
                         esac"""
                                 .formatted(internal));
 
-        Survey survey =
-                new EnvironmentProbe(new FanOut(Runnable::run, 1), null, Clock.systemUTC()).survey(cluster(), host);
+        StepContext context = new StepContext(
+                "run", "work", "Task_Survey", "olga", Map.of(), 0, Instant.EPOCH, host, ServicesForSteps.BARE);
+
+        Survey survey = new EnvironmentProbe(null).survey(cluster(), context);
 
         assertThat(survey.factsOf(M1)).isPresent();
         assertThat(survey.rabbit()).hasSize(asked);

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
@@ -113,9 +114,10 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(approved, decisions, new FanOut(Runnable::run, 1));
+        GuestsOfPlan guests = new GuestsOfPlan(decisions);
+        StepServices services = new StepServices(null, null, approved, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
-                .run(new Assignment(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes));
+                .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
     }
 
     /** Returns the guests that got a change, each as {@code node/name}. */

@@ -2,9 +2,9 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.FanOut;
 import io.quiesce.command.ScriptedCommandRunner;
-import io.quiesce.execution.api.Assignment;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -39,8 +39,19 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(null, decisions, new FanOut(Runnable::run, 1))
-                .read(plan, new Assignment("run", "work", "Task_Stop", "olga", Map.of(), 0, Instant.EPOCH, hosts));
+        new GuestsOfPlan(decisions)
+                .read(
+                        plan,
+                        new StepContext(
+                                "run",
+                                "work",
+                                "Task_Stop",
+                                "olga",
+                                Map.of(),
+                                0,
+                                Instant.EPOCH,
+                                hosts,
+                                ServicesForSteps.BARE));
 
         assertThat(!hosts.lines("e1").isEmpty()).isEqualTo(isAsked);
     }

@@ -5,8 +5,10 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.quiesce.execution.api.Assignment;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.runbooks.refusals.DecisionRefused;
@@ -29,17 +31,18 @@ class SampleRecoveryTest {
 
     private final ControllersInMemory database = new ControllersInMemory();
     private final LeaveRecords records = new LeaveRecords(RunMemosInMemory.at(Clock.systemUTC()), database.leases());
-    private final LeaveSteps steps = new LeaveSteps(null, null, null, null, null, null);
+    private final LeaveSteps steps = new LeaveSteps(null, null, null, null, null);
 
     /** The application has restarted with another inventory while the run was watching a recovery. */
     @Test
     void theWatchCanBeAbandonedWhenTheClusterIsGone() {
         database.hold("vx");
         records.change(RUN, record -> record.withNode("vx3").withLeave(LeaveProgress.OUT));
-        SampleRecovery step = new SampleRecovery(database.leases(), new Inventory(List.of()), null, steps, null, null);
+        StepServices services = ServicesForSteps.of(database.leases(), new Inventory(List.of()), null, null);
+        SampleRecovery step = new SampleRecovery(steps, null);
 
-        Outcome outcome =
-                step.run(new Assignment(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null));
+        Outcome outcome = step.run(
+                new StepContext(RUN, "work", "Task_Sample", "olga", Map.of(), 0, Instant.EPOCH, null, services));
 
         assertThatFailure(outcome).hasReason(NOT_IN_INVENTORY).mentions("vx");
         assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records)

@@ -8,6 +8,8 @@ import io.quiesce.command.Command;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.ServicesForSteps;
+import io.quiesce.execution.api.StepServices;
 import io.quiesce.inventory.Application;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
@@ -28,9 +30,9 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        LeaveSteps steps =
-                new LeaveSteps(null, settings, null, tries.transcript(), tries.changes(later), StepTries.clock(later));
-        return new NodeRound(steps, "Step", tries.assignment(attempt), new Target("vx", "vx1"), null);
+        LeaveSteps steps = new LeaveSteps(null, settings, null, tries.transcript(), tries.changes(later));
+        StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
+        return new NodeRound(steps, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
 
     private Optional<Outcome> halt(Set<String> on, int minutesLater) {

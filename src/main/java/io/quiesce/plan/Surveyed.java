@@ -1,8 +1,5 @@
-package io.quiesce.steps.plan;
+package io.quiesce.plan;
 
-import io.quiesce.plan.Finding;
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.plan.StackPlan;
 import java.util.List;
 
 /** The result of a survey, stored as the plan of a run. Each implementing record is a stored format. */
