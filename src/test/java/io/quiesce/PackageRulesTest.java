@@ -131,7 +131,7 @@ class PackageRulesTest {
                         "who holds a cluster depends on which runs exist and on nothing that a run does"),
                 new Knowledge(
                         "execution",
-                        List.of("command", "transcript"),
+                        List.of("command", "inventory", "lease", "plan", "transcript"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",
