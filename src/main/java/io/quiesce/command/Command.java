@@ -19,7 +19,11 @@ import java.util.regex.Pattern;
  *     take effect after the deadline
  * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
  */
+@Sends(value = "test -d", source = "POSIX")
 public record Command(String id, String line, String input, Kind kind, Duration deadline, boolean hostLocale) {
+
+    /** Where a node keeps the directory of each act, relative to the home of the login user. */
+    public static final String JOB_FOLDER = ".quiesce/";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
 
@@ -104,6 +108,11 @@ public record Command(String id, String line, String input, Kind kind, Duration 
     /** The same command in the node's own locale: for a line that a user wrote and whose output is not parsed. */
     public Command inHostLocale() {
         return new Command(id, line, input, kind, deadline, true);
+    }
+
+    /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */
+    public Command arrivalProbe() {
+        return read("arrived", CommandLine.of("test", "-d", JOB_FOLDER + id), Duration.ofSeconds(30));
     }
 
     /** Without the input, which may be a secret. */

@@ -7,6 +7,7 @@ import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Output;
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.transcript.Transcript;
@@ -54,17 +55,34 @@ public final class HeldActs {
     }
 
     /**
-     * Waits for the copy that an earlier try left on the node. It starts only if its launch never reached the node.
-     * Once the copy has ended, each call of this piece of work returns the same result.
+     * Waits for the copy that an earlier try left on the node. Never starts one: a change whose launch did not reach
+     * the node must pass its checks again. Once the copy has ended, each call of this piece of work returns the same result.
      *
      * @return the copy's result, which is never {@link NotStarted}; empty if there is no such copy
      */
     public Optional<CommandResult> awaitEarlier(StepContext context, Target target, String job, Duration deadline) {
         return earlierCopy(context, target, job, deadline)
-                .map(copy -> run(context, target, job, copy.inHostLocale()))
+                .flatMap(copy -> follow(context, target, job, copy))
                 .map(result -> result instanceof NotStarted silent
                         ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                         : result);
+    }
+
+    private Optional<CommandResult> follow(StepContext context, Target target, String job, Command copy) {
+        CommandResult arrival = context.runner().run(target, copy.arrivalProbe());
+        if (arrival instanceof Exited answer && answer.ok()) {
+            return Optional.of(run(context, target, job, copy.inHostLocale()));
+        }
+        if (arrival instanceof Exited answer
+                && answer.code() == 1
+                && answer.err().text().isBlank()) {
+            transcript.write(
+                    () -> jdbc.sql("update command set held = false where root_id = ? and node = ? and command_id = ?")
+                            .params(context.runId(), target.node(), copy.id())
+                            .update());
+            return Optional.empty();
+        }
+        return Optional.of(new ConnectionLost(Reading.endingText(arrival), Output.EMPTY, Output.EMPTY));
     }
 
     /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */

@@ -233,7 +233,7 @@ final class Scripts {
 
     /** Returns the directories of these acts on the node. */
     private static List<String> directories(Collection<String> ids) {
-        return ids.stream().map(id -> ".quiesce/" + id).toList();
+        return ids.stream().map(id -> Command.JOB_FOLDER + id).toList();
     }
 
     /** @param arguments words without spaces or wildcards, which the script finds in {@code QUIESCE_ARGS} */

@@ -41,6 +41,17 @@ public abstract class RealNodeContract extends CommandRunnerContract {
     protected abstract List<String> kept() throws Exception;
 
     @Test
+    final void aNodeTellsWhetherAnActHasReachedIt() {
+        Command act = Command.act(newId(), "true", Duration.ofSeconds(30));
+        CommandResult before = runner().run(node(), act.arrivalProbe());
+        runner().run(node(), act);
+        CommandResult after = runner().run(node(), act.arrivalProbe());
+
+        assertThat(List.of(before, after))
+                .containsExactly(new Exited(1, Output.EMPTY, Output.EMPTY), new Exited(0, Output.EMPTY, Output.EMPTY));
+    }
+
+    @Test
     final void keepsTheBeginningOfAHugeOutputAndMeasuresAllOfIt() throws Exception {
         CommandResult result = runner().run(
                         node(),

@@ -31,6 +31,8 @@ import java.util.regex.Pattern;
  */
 public final class ScriptedCommandRunner implements CommandRunner {
 
+    private static final String JOB_DIRECTORY_TEST = "test -d .quiesce/";
+
     /** One call that reached a node. */
     public record Asked(Target target, Command command) {
         public String line() {
@@ -136,6 +138,13 @@ public final class ScriptedCommandRunner implements CommandRunner {
             }
             if (command.id().contains("which-machine") && !hasIdentities) {
                 return new Exited(0, Output.EMPTY, Output.EMPTY);
+            }
+            if (command.line().startsWith(JOB_DIRECTORY_TEST)) {
+                String id = command.line().substring(JOB_DIRECTORY_TEST.length());
+                boolean arrived = asked.stream()
+                        .anyMatch(one -> one.target().equals(target)
+                                && one.command().id().equals(id));
+                return new Exited(arrived ? 0 : 1, Output.EMPTY, Output.EMPTY);
             }
             asked.add(new Asked(target, command));
             rule = rules.stream()

@@ -41,6 +41,7 @@ class CommandRetriesTest {
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
     private final Map<String, String> inputs = new HashMap<>(Map.of("nodes", "all", "command", "go", "acts", "yes"));
     private int visits;
+    private boolean losesChanges;
 
     @BeforeEach
     void succeedUnlessToldOtherwise() {
@@ -50,7 +51,7 @@ class CommandRetriesTest {
     /** One visit of the task, in which each round takes longer than the timeout. */
     private Round visit() {
         String work = "work " + ++visits;
-        CommandRunner runner = commands.runner(nodes, work);
+        CommandRunner runner = commands.runner(losesChanges ? brokenConnection() : nodes, work);
         int hours = 0;
         Round round;
         do {
@@ -58,6 +59,13 @@ class CommandRetriesTest {
         } while (round.again().isPresent());
         commands.runner(nodes, work).forgetActs();
         return round;
+    }
+
+    /** The connection breaks before a change reaches its node. */
+    private CommandRunner brokenConnection() {
+        ScriptedCommandRunner broken = new ScriptedCommandRunner();
+        broken.when(".*").by((target, command) -> command.kind().isAct() ? CUT : nodes.run(target, command));
+        return broken;
     }
 
     private Failure failedVisit() {
@@ -160,6 +168,22 @@ class CommandRetriesTest {
 
         assertThatFailure(answerAndVisit("retry").failure().orElseThrow()).hasReason(TIMED_OUT);
         assertThatFailure(failedVisit()).hasReason(CHECK_BEFORE_FAILED).mentions("'may'");
+        assertThat(copies()).containsExactly(1L, 0L, 0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retry", "skip"})
+    void aChangeThatNeverReachedItsNodeIsNotStartedWithoutItsCheck(String choice) {
+        inputs.putAll(Map.of("nodes", "n1", "before", "may"));
+        nodes.when("may").answers(DONE, FAILED, DONE);
+        losesChanges = true;
+        commands.answer(failedVisit(), choice);
+        losesChanges = false;
+
+        assertThatFailure(failedVisit()).hasReason(CHECK_BEFORE_FAILED);
+        assertThat(copies()).containsExactly(0L, 0L, 0L);
+
+        assertThat(visit().failure()).isEmpty();
         assertThat(copies()).containsExactly(1L, 0L, 0L);
     }
 
