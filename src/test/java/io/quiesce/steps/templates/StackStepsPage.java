@@ -18,7 +18,7 @@ final class StackStepsPage {
 
     private static final String INTRODUCTION =
             """
-            These steps serve one stack, or are parts of a [shared phase](../reference/steps.md#phases). Ceph has none: its diagrams use shared
+            These steps serve one stack, or are parts of a [shared phase](../reference/phases.md). Ceph has none: its diagrams use shared
             steps only. The Modeler shows the description of each step, and also has a template for each phase and question of a stack.
             The `@Described` annotation of the step's class explains its variables.
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The generated files for editors: the element templates and the two reference pages. They are checked in, because the
+ * The generated files for editors: the element templates and the reference pages. They are checked in, because the
  * Modeler reads templates from the editor's working folder.
  *
  * <p>What a published template writes into a diagram never changes without a new version, or editors who applied it
@@ -41,6 +41,7 @@ final class StepFiles {
     private Map<Path, String> generated() {
         Map<Path, String> files = new TreeMap<>();
         files.put(root.resolve(StepsPage.FILE), StepsPage.text());
+        files.put(root.resolve(StepsPage.PHASES_FILE), StepsPage.phasesText());
         files.put(root.resolve(StackStepsPage.FILE), StackStepsPage.text());
         for (Category category : Category.values()) {
             List<JsonNode> templates = offered.values().stream()

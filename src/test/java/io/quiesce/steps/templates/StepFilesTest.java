@@ -91,13 +91,14 @@ class StepFilesTest {
     @Test
     void theReferenceIsShortAndNamesTypesInWords() {
         assertThat(Stream.of(StepsPage.text().split("\\s+")).count()).isBetween(1000L, 2500L);
-        assertThat(StepsPage.text() + StackStepsPage.text()).doesNotContain("[A-Z", "[0-9", "(?");
+        assertThat(StepsPage.text() + StepsPage.phasesText() + StackStepsPage.text())
+                .doesNotContain("[A-Z", "[0-9", "(?");
     }
 
     @Test
     void eachStepIsOnExactlyOnePage() {
         assertThat(Templates.STEPS.names()).isNotEmpty().allSatisfy(bean -> assertThat(
-                        StepsPage.text() + StackStepsPage.text())
+                        StepsPage.text() + StepsPage.phasesText() + StackStepsPage.text())
                 .containsOnlyOnce("| `" + bean + "` |"));
     }
 

@@ -14,15 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Generates the reference of the shared steps, phases and questions. */
+/** Generates the two reference pages: one of the shared steps, and one of the shared phases and questions. */
 final class StepsPage {
 
     static final String FILE = "docs/reference/steps.md";
+    static final String PHASES_FILE = "docs/reference/phases.md";
 
     private static final String INTRODUCTION =
             """
             Any runbook can use these. In Camunda Modeler, select an element and choose *Template > Select*, category *Shared*.
-            The templates are in `.camunda/element-templates`. For the other categories see [Stack and internal steps](../development/stack-steps.md).
+            The templates are in `.camunda/element-templates`. See also the shared [phases and questions](phases.md), and the [stack and internal steps](../development/stack-steps.md).
 
             | type | how to write it |
             |---|---|
@@ -43,6 +44,7 @@ final class StepsPage {
 
     private static final String PHASES =
             """
+            Any runbook can use these, from the category *Shared* in Camunda Modeler. [Shared steps](steps.md) explains the types of the fields.
 
             ## Phases
 
@@ -67,8 +69,12 @@ final class StepsPage {
         return new StepsPage().page();
     }
 
+    static String phasesText() {
+        return new StepsPage().phasesPage();
+    }
+
     private String page() {
-        StringBuilder page = new StringBuilder(Markdown.head("Shared steps, phases and questions"));
+        StringBuilder page = new StringBuilder(Markdown.head("Shared steps"));
         page.append(INTRODUCTION);
         List<StepDescription> steps = Templates.of(Category.SHARED, StepTemplate.class).stream()
                 .map(StepTemplate::step)
@@ -76,6 +82,11 @@ final class StepsPage {
         page.append(tableHead("step", "bean", "changes hosts", "can fail", "needs"));
         steps.forEach(step -> page.append(overview(step)));
         steps.forEach(step -> page.append(section(step)));
+        return page.toString();
+    }
+
+    private String phasesPage() {
+        StringBuilder page = new StringBuilder(Markdown.head("Shared phases and questions"));
         page.append(PHASES);
         Templates.of(Category.SHARED, PhaseTemplate.class).forEach(phase -> page.append(section(phase)));
         page.append(QUESTIONS).append(tableHead("question", "what it is for", "answers", "variable"));
