@@ -434,8 +434,12 @@ class ProcessModelTest {
                     .extracting(CamundaInputParameter::getCamundaName)
                     .contains("decision", "comment", "cluster")
                     .doesNotHaveDuplicates();
-            assertThat(io.getCamundaInputParameters()).allSatisfy(input -> assertThat(input.getTextContent())
-                    .isEqualTo(input.getCamundaName().equals("cluster") ? "${execution.processBusinessKey}" : ""));
+            boolean asksAPerson = "ask-a-person".equals(task.getCamundaFormRef());
+            assertThat(io.getCamundaInputParameters())
+                    .filteredOn(input -> !(asksAPerson && input.getCamundaName().equals("question")))
+                    .allSatisfy(input -> assertThat(input.getTextContent())
+                            .isEqualTo(
+                                    input.getCamundaName().equals("cluster") ? "${execution.processBusinessKey}" : ""));
             assertThat(io.getCamundaOutputParameters()).singleElement().satisfies(output -> {
                 assertThat(output.getCamundaName()).endsWith("Decision");
                 assertThat(output.getTextContent()).isEqualTo("${decision}");
