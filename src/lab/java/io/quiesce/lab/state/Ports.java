@@ -12,7 +12,10 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Assigns the loopback ports of one lab: each port once, and the same port after a restart. An assigned port stays
- * bound until the lab listens on it, so that another starting lab cannot take it. Thread-safe.
+ * bound until the lab listens on it, so that no other program takes it. Thread-safe.
+ *
+ * <p>The port of a node that is off is closed, and so looks free. To keep other labs from it, a lab claims whole blocks
+ * of ports, by holding the first port of each block as long as it runs.
  */
 public final class Ports {
 
@@ -20,6 +23,8 @@ public final class Ports {
     private static final int LOWEST = 20_000;
 
     private static final int HIGHEST = 32_000;
+
+    private static final int BLOCK = 50;
 
     private final Set<Integer> given = new HashSet<>();
     private final Map<Integer, ServerSocket> held = new HashMap<>();
@@ -32,7 +37,7 @@ public final class Ports {
      */
     synchronized int reserve(int known) {
         int port = known;
-        while (port == 0 || given.contains(port) || !hold(port)) {
+        while (port == 0 || given.contains(port) || !claimBlockOf(port) || !hold(port)) {
             port = next;
             next = next + 1 < HIGHEST ? next + 1 : LOWEST;
         }
@@ -54,6 +59,11 @@ public final class Ports {
 
     public synchronized void releaseAll() {
         List.copyOf(held.keySet()).forEach(this::release);
+    }
+
+    private boolean claimBlockOf(int port) {
+        int first = port - port % BLOCK;
+        return port != first && (held.containsKey(first) || hold(first));
     }
 
     private boolean hold(int port) {

@@ -39,6 +39,16 @@ class PortsTest {
     }
 
     @Test
+    void anotherLabDoesNotTakeThePortOfANodeThatIsOff() {
+        int port = ports.reserve(0);
+        ports.release(port);
+        Ports other = new Ports();
+
+        assertThat(other.reserve(port)).isNotEqualTo(port);
+        other.releaseAll();
+    }
+
+    @Test
     void givesTheSamePortAgainAfterARestart() {
         int port = ports.reserve(0);
         ports.releaseAll();
