@@ -91,7 +91,13 @@ final class NodeServer {
         // a client may take its time to read, and a closed channel ends when its process does, as with sshd
         CoreModuleProperties.WAIT_FOR_SPACE_TIMEOUT.set(ssh, NEVER);
         CoreModuleProperties.COMMAND_EXIT_TIMEOUT.set(ssh, NEVER);
-        ssh.start();
+        try {
+            ssh.start();
+        } catch (IOException busy) {
+            // the lab tries again at each tick, and each failed server would keep its threads and descriptors
+            ssh.close(true);
+            throw busy;
+        }
         server = ssh;
         return () -> ssh.stop(true);
     }
