@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.identity.User;
@@ -144,9 +145,14 @@ class OneAloneIT {
     }
 
     private void end(String run) {
-        if (!runs.isOver(run)) {
-            runtime.deleteProcessInstance(run, "the test is over");
-        }
+        // the run may still be moving
+        await().atMost(Runs.PATIENCE)
+                .ignoreExceptionsInstanceOf(OptimisticLockingException.class)
+                .untilAsserted(() -> {
+                    if (!runs.isOver(run)) {
+                        runtime.deleteProcessInstance(run, "the test is over");
+                    }
+                });
         leases.release(run);
     }
 
