@@ -8,7 +8,6 @@ import brokers
 import inferred
 import node_state
 import plain_json
-import plain_json
 import services
 from brokers import rabbit
 from exits import fail
