@@ -91,7 +91,11 @@ class HostCheckIT extends ScenarioIT {
         run.decide("operator", RESOLVE, "abandon");
         run.end();
         assertThat(hosts.effects("shutdown requested")).isEmpty();
-        assertThat(hosts.snapshotsLeft()).isEmpty();
+        // a volume may not be back yet after the reboot; the run must then name its snapshot
+        String notes = String.join("\n", notes(run));
+        for (String left : hosts.snapshotsLeft()) {
+            assertThat(notes).contains(left.substring(left.indexOf('/') + 1));
+        }
     }
 
     @Test
