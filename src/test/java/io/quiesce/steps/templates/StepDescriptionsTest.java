@@ -6,8 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.quiesce.ProductClasses;
 import io.quiesce.execution.api.ApprovedPlans;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Step;
@@ -50,9 +49,7 @@ class StepDescriptionsTest {
 
     private static final StepCatalogue CATALOGUE = StepCatalogue.in(STEPS);
 
-    private static final JavaClasses PRODUCT = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.quiesce");
+    private static final JavaClasses PRODUCT = ProductClasses.ALL;
 
     private static final Map<String, Set<String>> CALLS = calls();
 
