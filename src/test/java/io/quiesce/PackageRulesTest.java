@@ -248,6 +248,28 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "it answers for people who are away, by the plan that they would read"),
                 new Knowledge(
+                        "status",
+                        List.of(
+                                "command",
+                                "inventory",
+                                "lease",
+                                "plan",
+                                "runbooks",
+                                "steps",
+                                "transcript",
+                                "execution"),
+                        List.of(
+                                "org.camunda.bpm.engine..",
+                                "org.slf4j..",
+                                "org.springframework.beans..",
+                                "org.springframework.boot.context.properties..",
+                                "org.springframework.dao..",
+                                "org.springframework.jdbc..",
+                                "org.springframework.scheduling..",
+                                "org.springframework.stereotype..",
+                                "org.springframework.transaction.."),
+                        "it starts status runbooks and stores their results, whatever they check"),
+                new Knowledge(
                         "access",
                         List.of(),
                         List.of(

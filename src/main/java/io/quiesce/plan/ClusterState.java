@@ -2,16 +2,28 @@ package io.quiesce.plan;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a cluster: the results of one run of its stack's status runbook.
  *
+ * @param checkedAt when that run began
  * @param checks in the order in which they ran
+ * @param firstSeen when earlier states first showed a problem of this one; read it with {@link #since}
+ * @param lastAnswerAt when the state was last anything but unknown; null if it never was
  */
-public record ClusterState(String cluster, String runId, Instant checkedAt, List<CheckResult> checks) {
+public record ClusterState(
+        String cluster,
+        String runId,
+        Instant checkedAt,
+        List<CheckResult> checks,
+        Map<String, Instant> firstSeen,
+        @Nullable Instant lastAnswerAt) {
 
     /** Whether a cluster does its job. */
     public enum Service {
@@ -23,14 +35,46 @@ public record ClusterState(String cluster, String runId, Instant checkedAt, List
 
     public ClusterState {
         checks = List.copyOf(checks);
+        firstSeen = Map.copyOf(firstSeen);
+    }
+
+    /** A state without a past. */
+    public ClusterState(String cluster, String runId, Instant checkedAt, List<CheckResult> checks) {
+        this(cluster, runId, checkedAt, checks, Map.of(), serviceOf(checks) == Service.UNKNOWN ? null : checkedAt);
+    }
+
+    /** Returns this state with what the one before it knew: the age of each problem, and the last answer. */
+    public ClusterState following(ClusterState previous) {
+        Map<String, Instant> before = new HashMap<>();
+        previous.problems().forEach(problem -> before.put(key(problem), previous.since(problem)));
+        before.keySet().retainAll(problems().stream().map(ClusterState::key).toList());
+        return new ClusterState(
+                cluster, runId, checkedAt, checks, before, lastAnswerAt == null ? previous.lastAnswerAt : lastAnswerAt);
+    }
+
+    /** Returns the time of the first of the states that have shown this problem without a break. */
+    public Instant since(CheckResult problem) {
+        return firstSeen.getOrDefault(key(problem), checkedAt);
+    }
+
+    /** A problem stays the same while its check, its status and its nodes do. The sentence may hold changing numbers. */
+    private static String key(CheckResult problem) {
+        List<String> nodes =
+                problem.nodes().stream().map(CheckResult.Item::name).sorted().toList();
+        return List.of(problem.name(), problem.subject(), problem.status(), nodes)
+                .toString();
     }
 
     /** The worst result decides. Without any result the state is unknown. */
     public Service service() {
-        if (checks.isEmpty()) {
-            return Service.UNKNOWN;
-        }
-        return switch (problems().stream().map(CheckResult::status).findFirst().orElse(CheckStatus.OK)) {
+        return serviceOf(checks);
+    }
+
+    private static Service serviceOf(List<CheckResult> checks) {
+        return switch (checks.stream()
+                .map(CheckResult::status)
+                .max(Comparator.naturalOrder())
+                .orElse(CheckStatus.UNKNOWN)) {
             case OK -> Service.SERVES_DATA;
             case WARNING -> Service.DEGRADED;
             case UNKNOWN -> Service.UNKNOWN;

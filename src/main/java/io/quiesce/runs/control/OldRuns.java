@@ -56,6 +56,8 @@ final class OldRuns {
             "deleted_history",
             "object_list",
             "debt",
+            "caution",
+            "state_after",
             "force_to_confirm",
             "point_of_no_return",
             "power_before",

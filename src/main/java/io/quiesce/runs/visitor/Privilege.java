@@ -19,6 +19,7 @@ public enum Privilege {
     START("Only operators and administrators may start a run.", "operator"),
     ABORT("Only operators and administrators may abort a run.", "operator"),
     RETRY("Only operators and administrators may try again what is stuck.", "operator"),
+    CHECK("Only operators, approvers and administrators may check the state of a cluster.", "operator", "approver"),
     ASK_IN_ADVANCE("Only operators, approvers and administrators may ask for this.", "operator", "approver"),
     WITHDRAW("Only operators, approvers and administrators may withdraw this.", "operator", "approver"),
     REPORT_POWER_FAILURE(
