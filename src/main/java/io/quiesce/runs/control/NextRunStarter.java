@@ -5,19 +5,16 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.refusals.Refusal;
-import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.runbooks.rules.model.RunbookStartVariables;
-import io.quiesce.runs.history.NextRunbook;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.visitor.RunRefused;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.stereotype.Component;
 
-/** Starts a runbook on the cluster or node of an earlier run. */
+/** Starts a runbook for a {@link StartButton}. */
 @Component
 public final class NextRunStarter {
 
@@ -25,36 +22,38 @@ public final class NextRunStarter {
     private static final Pattern EARLIER = Pattern.compile("^(?:After '[^']*': )+");
 
     private final Leases leases;
-    private final Originals runbooks;
     private final FurtherFields further;
     private final RuntimeService runtime;
 
-    NextRunStarter(Leases leases, Originals runbooks, FurtherFields further, RuntimeService runtime) {
+    NextRunStarter(Leases leases, FurtherFields further, RuntimeService runtime) {
         this.leases = leases;
-        this.runbooks = runbooks;
         this.further = further;
         this.runtime = runtime;
     }
 
-    /** Returns the lease if the next runbook already works where this run did. */
-    public Optional<Lease> leaseIfBegun(NextRunbook next, RunFacts run) {
-        return leases.of(run.cluster())
-                .filter(lease -> lease.runbook().equals(next.key()))
-                .filter(lease ->
-                        !takesNode(next) || run.node().equals(lease.settings().get(NodeSelector.NODE)));
+    /** Returns the run that this button has started already, so that a second click leads there. */
+    public Optional<String> begunBy(StartButton button, String cluster) {
+        return leases.of(cluster)
+                .filter(lease -> lease.runbook().equals(button.runbook()))
+                .filter(lease -> button.node().equals(lease.settings().getOrDefault(NodeSelector.NODE, "")))
+                .map(Lease::runId);
     }
 
     /** Whether the runbook asks for more than {@link #startValues} gives. */
-    public boolean needsForm(NextRunbook next) {
-        return further.areAskedBy(next.key());
+    public boolean needsForm(StartButton button) {
+        return further.areAskedBy(button.runbook());
     }
 
-    public Map<String, Object> startValues(NextRunbook next, RunFacts run) {
-        String reason = "After '%s': %s"
-                .formatted(run.ending(), EARLIER.matcher(run.reason()).replaceFirst(""));
-        Map<String, Object> variables = new HashMap<>(Map.of("cluster", run.cluster(), "reason", shortened(reason)));
-        if (takesNode(next) && !run.node().isEmpty()) {
-            variables.put(NodeSelector.NODE, run.node());
+    /** Returns the reason for a run that follows this one. */
+    public static String reasonAfter(RunFacts run) {
+        return shortened("After '%s': %s"
+                .formatted(run.ending(), EARLIER.matcher(run.reason()).replaceFirst("")));
+    }
+
+    public static Map<String, Object> startValues(StartButton button, String cluster, String reason) {
+        Map<String, Object> variables = new TreeMap<>(Map.of("cluster", cluster, "reason", reason));
+        if (!button.node().isEmpty()) {
+            variables.put(NodeSelector.NODE, button.node());
         }
         return variables;
     }
@@ -67,12 +66,6 @@ public final class NextRunStarter {
                     .map(refusal -> (RuntimeException) RunRefused.notNow(String.valueOf(refusal.getMessage())))
                     .orElse(e);
         }
-    }
-
-    private boolean takesNode(NextRunbook next) {
-        return runbooks.startOf(next.key())
-                .filter(RunbookStartVariables::isForOneNode)
-                .isPresent();
     }
 
     private static String shortened(String reason) {

@@ -89,7 +89,10 @@ public final class StartableRunbooks {
                 .findFirst();
         Optional<String> needsNode = process.flatMap(found -> ExtensionProperty.filled(found, "needsNode"));
         String name = Objects.requireNonNullElse(definition.getName(), key);
-        return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")));
+        RunbookAction action = new RunbookAction(
+                process.flatMap(found -> ExtensionProperty.filled(found, "action")),
+                process.flatMap(found -> ExtensionProperty.filled(found, "nodeAction")));
+        return new StartableRunbook(key, name, purpose(process), ends, needsNode.equals(Optional.of("on")), action);
     }
 
     private static RunbookEnd end(EndEvent end, Optional<String> interruption) {

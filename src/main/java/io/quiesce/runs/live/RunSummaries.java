@@ -1,12 +1,12 @@
 package io.quiesce.runs.live;
 
 import io.quiesce.execution.Work;
+import io.quiesce.runs.control.RepeatedRun;
 import io.quiesce.runs.history.NextRunbook;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.search.LastRuns;
-import io.quiesce.runs.search.RepeatedRun;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,7 +50,9 @@ final class RunSummaries {
     }
 
     private RunSummary withOffer(RunSummary summary, RunFacts run) {
-        Optional<NextRunbook> repetition = again.of(run);
+        Optional<NextRunbook> repetition = again.button(run)
+                .filter(any -> again.isRejected(run))
+                .map(button -> new NextRunbook(button.runbook(), button.label(), button.purpose()));
         if (repetition.isPresent() && again.isLast(run)) {
             return summary.followedBy(repetition.get());
         }

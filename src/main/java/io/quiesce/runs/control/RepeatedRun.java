@@ -1,9 +1,10 @@
-package io.quiesce.runs.search;
+package io.quiesce.runs.control;
 
-import io.quiesce.runs.history.NextRunbook;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunState;
 import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.runs.search.RunQuery;
+import io.quiesce.runs.search.RunSearch;
 import io.quiesce.runs.visitor.Visitor;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -16,7 +17,7 @@ import org.camunda.bpm.engine.history.HistoricVariableUpdate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Finds the runbook and values to repeat a run whose plan was rejected. That run changed nothing. Thread-safe. */
+/** Finds the runbook and values to repeat a run that has ended. Thread-safe. */
 @Component
 public final class RepeatedRun {
 
@@ -42,24 +43,31 @@ public final class RepeatedRun {
         this.startable = startable;
     }
 
-    /** Returns the runbook if the run's plan was rejected and the runbook can still be started. */
-    public Optional<NextRunbook> of(RunFacts run) {
+    /** Returns empty if the run is active, if its runbook is gone, or if a power failure started it. */
+    public Optional<StartButton> button(RunFacts run) {
         String runbook = run.runbook().key();
-        boolean repeatable = run.state() == RunState.ended
-                && startable.ends().next(run).isEmpty()
-                && isRejected(run.id())
-                && startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook));
-        return repeatable ? Optional.of(new NextRunbook(runbook, NAME, PURPOSE)) : Optional.empty();
+        boolean repeatable = !run.isActive()
+                && startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook))
+                && !isOfPowerFailure(run.id());
+        String action = "/runs/%s/again".formatted(run.id());
+        return repeatable ? Optional.of(new StartButton(NAME, PURPOSE, runbook, run.node(), action)) : Optional.empty();
     }
 
-    /** Whether every answer to the plan was a rejection. False for a run that a power failure started. */
-    private boolean isRejected(String runId) {
-        List<String> answers = jdbc.sql(
-                        """
-                        select choice from decision
-                        where root_id = :run and task = 'Task_ApprovePlan'
-                            and not exists (select 1 from power_failure_run f where f.root_id = :run and f.begun_by_it)""")
-                .param("run", runId)
+    private boolean isOfPowerFailure(String runId) {
+        return !jdbc.sql("select root_id from power_failure_run where root_id = ? and begun_by_it")
+                .param(runId)
+                .query(String.class)
+                .list()
+                .isEmpty();
+    }
+
+    /** Whether the run has ended because every answer to its plan was a rejection, and no runbook follows its end. */
+    public boolean isRejected(RunFacts run) {
+        if (run.state() != RunState.ended || startable.ends().next(run).isPresent()) {
+            return false;
+        }
+        List<String> answers = jdbc.sql("select choice from decision where root_id = ? and task = 'Task_ApprovePlan'")
+                .param(run.id())
                 .query(String.class)
                 .list();
         return !answers.isEmpty() && answers.stream().allMatch("reject"::equals);
