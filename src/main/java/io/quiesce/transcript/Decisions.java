@@ -44,8 +44,8 @@ public final class Decisions {
         String sql =
                 """
                 insert into decision (root_id, instance_id, task_id, task, question, person, decided_at, choice,
-                    comment_text, shown, step, objects, unclear, force_request)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+                    comment_text, shown, step, objects, unclear, force_request, choice_label)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)
                 .params(task.runId(), task.instanceId(), task.id())
                 .params(task.question().idAt(task.element()), task.question().value())
@@ -53,6 +53,7 @@ public final class Decisions {
                 .params(Transcript.cut(answer.comment()), answer.shown(), scope.step())
                 .params(Json.write(new TreeSet<>(scope.objects())), Json.write(new TreeSet<>(scope.unclear())))
                 .param(answer.forceRequest().orElse(null))
+                .param(Transcript.cut(answer.label()))
                 .update();
         new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
     }

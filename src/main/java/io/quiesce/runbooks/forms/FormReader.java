@@ -91,8 +91,9 @@ public final class FormReader {
 
         /** Adds a text component. The first component that begins with a heading gives the form its title. */
         private void text(String template) {
-            List<String> names =
-                    options.stream().map(option -> name(option.label())).toList();
+            List<String> names = options.stream()
+                    .map(option -> FormChoice.nameIn(option.label()))
+                    .toList();
             Explained text = Explained.of(template, names);
             text.choices().forEach(this::addCost);
             List<String> lines = new ArrayList<>(FormText.paragraphs(text.rest(), feel));
@@ -194,7 +195,7 @@ public final class FormReader {
 
         /** Splits a label of the form "name: cost". Adds to the cost what the form's texts say about the choice. */
         private FormChoice choice(FormOption option) {
-            String name = name(option.label());
+            String name = FormChoice.nameIn(option.label());
             String afterName = option.label().substring(name.length());
             String inLabel = afterName.replaceFirst("^:", "").strip();
             String inTexts = costByChoice.getOrDefault(Explained.key(name), "");
@@ -203,11 +204,6 @@ public final class FormReader {
                     .map(FormPass::sentence)
                     .collect(Collectors.joining(" "));
             return new FormChoice(option.value(), name, cost);
-        }
-
-        private static String name(String label) {
-            int colon = label.indexOf(':');
-            return colon < 0 ? label : label.substring(0, colon).strip();
         }
 
         private static String sentence(String text) {

@@ -63,6 +63,16 @@ public record TaskForm(String text) {
         return fields;
     }
 
+    /** Returns the name that the form gives a value of the decision; empty if its options are calculated. */
+    public Optional<String> labelOfChoice(String choice) {
+        return components(any -> true).stream()
+                .filter(component -> component.path("key").asText().equals("decision"))
+                .flatMap(decision -> decision.path("values").valueStream())
+                .filter(option -> option.path("value").asText().equals(choice))
+                .map(option -> FormChoice.nameIn(option.path("label").asText()))
+                .findFirst();
+    }
+
     public static String variableOf(String path) {
         return path.split("\\.", 2)[0];
     }

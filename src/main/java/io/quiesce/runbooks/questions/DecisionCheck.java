@@ -50,6 +50,7 @@ public final class DecisionCheck {
     private final ForceToConfirm toConfirm;
     private final KeptForce keptForce;
     private final PlanAtApproval plan;
+    private final TaskQuestions questions;
     private final Leases leases;
     private final List<DecisionRule> rules;
     private final Work work;
@@ -62,6 +63,7 @@ public final class DecisionCheck {
             ForceToConfirm toConfirm,
             KeptForce keptForce,
             PlanAtApproval plan,
+            TaskQuestions questions,
             Leases leases,
             List<DecisionRule> rules,
             Work work,
@@ -72,6 +74,7 @@ public final class DecisionCheck {
         this.toConfirm = toConfirm;
         this.keptForce = keptForce;
         this.plan = plan;
+        this.questions = questions;
         this.leases = leases;
         this.rules = List.copyOf(rules);
         this.work = work;
@@ -101,6 +104,7 @@ public final class DecisionCheck {
         askRules(runId, task, choice, scope, person);
 
         String shown = shownValues(task).toString();
+        String label = questions.label(task, choice, person);
         if (question == CONFIRM_FORCE) {
             toConfirm.close(
                     runId,
@@ -117,7 +121,7 @@ public final class DecisionCheck {
                 .setVariable(FORCE, SpinValues.jsonValue(text).create()));
         AnsweredTask answered = new AnsweredTask(
                 runId, task.getProcessInstanceId(), task.getId(), task.getTaskDefinitionKey(), question);
-        decisions.record(new Answer(answered, person.name(), choice, comment, shown, scope, request));
+        decisions.record(new Answer(answered, person.name(), choice, label, comment, shown, scope, request));
     }
 
     private void checkSecondPerson(String runId, TaskEntity task, String choice, Respondent person) {

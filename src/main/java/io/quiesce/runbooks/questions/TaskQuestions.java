@@ -27,6 +27,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class TaskQuestions {
 
+    private static final String WITHDRAW = "Withdraw";
+
     private final ObjectProvider<ProcessEngine> engine;
     private final KeptForce force;
     private final ForceToConfirm toConfirm;
@@ -62,6 +64,21 @@ public final class TaskQuestions {
             return Optional.of(context.runWithoutAuthorization(
                     () -> question(task, context, mayWork, new Respondent(person, groups))));
         });
+    }
+
+    /** Returns the label of a choice as this person saw it; empty if the form has none. Call it inside the engine. */
+    String label(TaskEntity task, String choice, Respondent person) {
+        if (AskedQuestion.of(task) == Question.CONFIRM_FORCE && isOwnRequest(task, person)) {
+            return WITHDRAW;
+        }
+        return TaskForm.of(task).flatMap(form -> form.labelOfChoice(choice)).orElse("");
+    }
+
+    private boolean isOwnRequest(TaskEntity task, Respondent person) {
+        return toConfirm
+                .at(TaskRun.of(task), task.getId())
+                .map(ForcefulDecision::person)
+                .equals(Optional.of(person.name()));
     }
 
     private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
@@ -112,8 +129,7 @@ public final class TaskQuestions {
     private static List<OfferedChoice> toWithdraw(List<OfferedChoice> choices) {
         return choices.stream()
                 .filter(choice -> choice.value().equals(SecondPerson.REFUSE))
-                .map(choice ->
-                        new OfferedChoice(choice.value(), "Withdraw", choice.cost(), false, choice.needsComment()))
+                .map(choice -> new OfferedChoice(choice.value(), WITHDRAW, choice.cost(), false, choice.needsComment()))
                 .toList();
     }
 

@@ -12,10 +12,11 @@ import java.util.Map;
  * @param text searched for in the command line, the output and the outcome's detail, ignoring case
  * @param node the node's name
  * @param step the step's id
+ * @param changesOnly whether to leave out the read-only commands
  */
-public record CommandQuery(String text, String node, String step, OutcomeFilter how) {
+public record CommandQuery(String text, String node, String step, OutcomeFilter how, boolean changesOnly) {
 
-    public static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any);
+    public static final CommandQuery ALL = new CommandQuery("", "", "", OutcomeFilter.any, false);
 
     public enum OutcomeFilter {
         any(""),
@@ -41,11 +42,19 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
         }
     }
 
+    /** Reads the filter "changed something", which is {@code yes} or empty. */
+    public static boolean isChangesOnly(String changed) {
+        if (!changed.isEmpty() && !changed.equals("yes")) {
+            throw RunRefused.unexpected("changed", changed, "yes or nothing");
+        }
+        return !changed.isEmpty();
+    }
+
     public CommandQuery {
         text = text.strip();
     }
 
-    /** Returns the SQL to append to a where clause on {@code command}. */
+    /** Returns the SQL to append to a where clause on {@code command c}. */
     String condition() {
         List<String> conditions = new ArrayList<>();
         if (!node.isEmpty()) {
@@ -56,6 +65,9 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
         }
         if (how != OutcomeFilter.any) {
             conditions.add(how.condition);
+        }
+        if (changesOnly) {
+            conditions.add(Evidence.ACTS);
         }
         if (!text.isEmpty()) {
             conditions.add(

@@ -36,17 +36,18 @@ public final class Evidence {
     /** How much of an output is returned with its command. {@link #output} returns the whole stored text. */
     static final int FIRST_CHARACTERS = 4096;
 
+    /** Matches commands that may have changed something. A query to a power control counts as a read. */
+    public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
+
     private static final String COMMANDS =
             """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
-                coalesce(detail, '') as detail
-            from command""";
+                coalesce(detail, '') as detail, (%s) as is_change
+            from command c"""
+                    .formatted(ACTS);
 
     /** Longer than any stored output. H2 rejects a length near the largest integer. */
     private static final int ALL_CHARACTERS = 100_000_000;
-
-    /** Matches commands that may have changed something. A query to a power control counts as a read. */
-    public static final String ACTS = "c.kind <> 'read' and c.line not in ('power state', 'power uuid')";
 
     // each command matches exactly one of the following four conditions
     static final String FINE = "outcome = 'exited' and exit_code = 0";
@@ -109,7 +110,7 @@ public final class Evidence {
     }
 
     public long count(String runId, CommandQuery query) {
-        return jdbc.sql("select count(*) from command where root_id = :root" + query.condition())
+        return jdbc.sql("select count(*) from command c where root_id = :root" + query.condition())
                 .param("root", runId)
                 .params(query.parameters())
                 .query(Long.class)
@@ -190,6 +191,7 @@ public final class Evidence {
                 names.apply(step),
                 row.getString("node"),
                 row.getString("kind"),
+                row.getBoolean("is_change"),
                 row.getString("line"),
                 digest(row.getString("input")),
                 row.getString("person"),
@@ -265,7 +267,9 @@ public final class Evidence {
     public List<ListedDecision> decisions(String runId, int atMost, UnaryOperator<String> names) {
         return jdbc.sql(
                         """
-                        select no, decided_at, task, person, choice, comment_text from decision
+                        select no, decided_at, task, person, choice, comment_text,
+                            coalesce(nullif(choice_label, ''), choice) as label
+                        from decision
                         where root_id = ?
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
@@ -277,6 +281,7 @@ public final class Evidence {
                         names.apply(row.getString("task")),
                         row.getString("person"),
                         row.getString("choice"),
+                        row.getString("label"),
                         row.getString("comment_text")))
                 .list();
     }

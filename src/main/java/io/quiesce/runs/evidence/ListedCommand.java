@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * One command line on one node.
  *
  * @param stepName the step's label in the diagram
+ * @param change whether it may have changed something; false for a read-only command and a query to a BMC
  * @param input null if it was given nothing to read
  * @param millis how long it took; null while it is not over
  * @param outcome how it ended; null while it is not known
@@ -18,6 +19,7 @@ public record ListedCommand(
         String stepName,
         String node,
         String kind,
+        boolean change,
         String line,
         @Nullable InputDigest input,
         String person,
@@ -32,7 +34,7 @@ public record ListedCommand(
 
     ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
         return new ListedCommand(
-                no, step, stepName, node, kind, line, input, person, sent, ended, millis, outcome, exit, detail, out,
-                err);
+                no, step, stepName, node, kind, change, line, input, person, sent, ended, millis, outcome, exit, detail,
+                out, err);
     }
 }

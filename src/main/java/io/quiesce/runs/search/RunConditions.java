@@ -2,6 +2,7 @@ package io.quiesce.runs.search;
 
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.evidence.CommandQuery;
+import io.quiesce.runs.evidence.Evidence;
 import io.quiesce.runs.history.RunState;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.transcript.Words;
@@ -18,6 +19,11 @@ final class RunConditions {
             """
             (p.START_USER_ID_ = ? or p.ID_ in (select e.root_id from decision e where e.person = ?)
                 or p.ID_ in (select w.root_id from run_word w where w.word = ?))""";
+
+    /** With a node, the change must have gone to that node. */
+    private static final String CHANGED_SOMETHING =
+            "exists (select 1 from command c where c.root_id = p.ID_ and %s and (? = '' or c.node = ?))"
+                    .formatted(Evidence.ACTS);
 
     private static final String ENDED_IN_INTERRUPTION =
             """
@@ -43,6 +49,9 @@ final class RunConditions {
         if (!person.isEmpty()) {
             byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
             add(PERSON_TOOK_PART, person, person, word);
+        }
+        if (CommandQuery.isChangesOnly(query.value("changed"))) {
+            add(CHANGED_SOMETHING, query.value("node"), query.value("node"));
         }
         addOutcome(query.value("outcome"), startable);
         query.state().ifPresent(state -> add(inState(state)));

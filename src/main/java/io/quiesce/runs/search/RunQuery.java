@@ -29,7 +29,7 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param page the page number, starting at 1
  * @param given the request parameters. {@code node}: one that the run is about or has sent anything to. {@code person}:
  *     who started, aborted or deleted the run, decided anything in it or gave its cluster back. {@code outcome}: the id
- *     of the end event that the run reached
+ *     of the end event that the run reached. {@code changed}: {@code yes} for runs that sent a change
  */
 public record RunQuery(
         int version,
@@ -41,8 +41,8 @@ public record RunQuery(
         Map<String, String> given) {
 
     private static final Set<String> KNOWN = Set.of(
-            "text", "cluster", "node", "runbook", "version", "person", "outcome", "state", "from", "to", "sort",
-            "page");
+            "text", "cluster", "node", "runbook", "version", "person", "outcome", "changed", "state", "from", "to",
+            "sort", "page");
     private static final String NEWEST_FIRST = "-started";
     private static final int MAX_LENGTH = 200;
     private static final int MAX_WORDS = 8;

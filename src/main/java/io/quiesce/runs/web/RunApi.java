@@ -66,10 +66,12 @@ final class RunApi {
             @RequestParam(defaultValue = "") String node,
             @RequestParam(defaultValue = "") String step,
             @RequestParam(defaultValue = "") String how,
+            @RequestParam(defaultValue = "") String changed,
             @RequestParam(defaultValue = "100") int limit,
             @RequestParam(defaultValue = "" + RunReader.NEWEST) long before) {
-        return reader.commands(runId, new CommandQuery(text, node, step, OutcomeFilter.of(how)), limit, before)
-                .orElseThrow(() -> RunRefused.unknown("run", runId));
+        CommandQuery query =
+                new CommandQuery(text, node, step, OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
+        return reader.commands(runId, query, limit, before).orElseThrow(() -> RunRefused.unknown("run", runId));
     }
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */
