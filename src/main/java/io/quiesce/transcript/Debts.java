@@ -53,7 +53,7 @@ public final class Debts {
             jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
                     .param("ids", runIds)
                     .query(row -> {
-                        List<String> things = List.of(row.getString("things").split("\n", -1));
+                        List<String> things = row.getString("things").lines().toList();
                         Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);
                         debts.computeIfAbsent(row.getString("root_id"), run -> new ArrayList<>())
                                 .add(debt);

@@ -101,7 +101,7 @@ public final class DecisionCheck {
         Optional<Covered> force =
                 choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
         DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
-        askRules(runId, task, choice, scope, person);
+        askRules(runId, task, choice, scope, person, force.isEmpty());
 
         String shown = shownValues(task).toString();
         String label = questions.label(task, choice, person);
@@ -137,7 +137,8 @@ public final class DecisionCheck {
         throw new DecisionRefused(sentence);
     }
 
-    private void askRules(String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person) {
+    private void askRules(
+            String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person, boolean isAlone) {
         Question question = question(task);
         Optional<Lease> lease = leases.ofRunIfAny(runId);
         SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
@@ -150,6 +151,9 @@ public final class DecisionCheck {
                     throw new DecisionRefused(why.get() + " " + refusal.get());
                 }
                 rule.check(runId, choice, scope);
+                if (isAlone) {
+                    rule.decidedAlone(runId, choice, scope);
+                }
                 rule.answered(runId, choice, person.name());
             }
         }

@@ -42,4 +42,11 @@ public interface DecisionRule {
      * @throws DecisionRefused if it is not
      */
     default void check(String runId, String choice, DecisionScope scope) {}
+
+    /**
+     * Like {@link #check}, for a choice that no second person will confirm. Runs in the transaction of the answer.
+     *
+     * @throws DecisionRefused if one person may not decide this
+     */
+    default void decidedAlone(String runId, String choice, DecisionScope scope) {}
 }

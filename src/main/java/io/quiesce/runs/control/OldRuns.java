@@ -50,6 +50,7 @@ final class OldRuns {
             "rabbit_record",
             "leave_record",
             "drawn_record",
+            "check_record",
             "bug_report_log",
             "bug_report",
             "aborted_run",

@@ -1,0 +1,84 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.command.Target;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.DecisionScope;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/** The hosts that did not come up, and that people chose to go on without. Later steps leave them out. Thread-safe. */
+@Component
+public final class SkippedHosts implements DecisionRule {
+
+    /** The steps at which a person can skip a host that does not come up. */
+    public static final Set<String> STEPS = Set.of(SharedSteps.SWITCH_ON_HOSTS, "waitUntilHostsAnswer");
+
+    private final Decisions decisions;
+    private final DeployedDiagram diagrams;
+    private final Transcript transcript;
+
+    SkippedHosts(Decisions decisions, DeployedDiagram diagrams, Transcript transcript) {
+        this.decisions = decisions;
+        this.diagrams = diagrams;
+        this.transcript = transcript;
+    }
+
+    /** Returns the names of the hosts that later steps leave out. */
+    public Set<String> of(String runId) {
+        Set<String> skipped = decisions.skipped(runId, STEPS);
+        return skipped.isEmpty() || mayShutDownLater(diagrams.of(runId).acts()) ? Set.of() : skipped;
+    }
+
+    /** Returns the targets that were not skipped, which may be none. */
+    public static List<Target> without(Set<String> skipped, List<Target> targets) {
+        return targets.stream()
+                .filter(target -> !skipped.contains(target.node()))
+                .toList();
+    }
+
+    /** For a step that needs an answer from one of the targets. If all were skipped it has to try them anyway. */
+    public static List<Target> candidates(Set<String> skipped, List<Target> targets) {
+        List<Target> others = without(skipped, targets);
+        return others.isEmpty() ? targets : others;
+    }
+
+    /** A skipped host may have come up since. So whatever guards a shutdown must still ask it. */
+    static boolean mayShutDownLater(List<DrawnAct> acts) {
+        boolean hasSwitchedOn = false;
+        for (DrawnAct act : acts) {
+            hasSwitchedOn |= act.bean().equals(SharedSteps.SWITCH_ON_HOSTS);
+            boolean stops =
+                    act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS) || act.bean().equals(SharedSteps.HALT_APPLICATIONS);
+            if (stops && (hasSwitchedOn || !act.placement().repeats().isEmpty())) {
+                return true;
+            }
+        }
+        return !hasSwitchedOn;
+    }
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public void decidedAlone(String runId, String choice, DecisionScope scope) {
+        if (choice.equals(Decision.SKIP)
+                && STEPS.contains(scope.step())
+                && !scope.objects().isEmpty()
+                && !mayShutDownLater(diagrams.of(runId).acts())) {
+            transcript.note(
+                    runId,
+                    "The run goes on without %s, also in its later commands, checks, waits and application starts."
+                            .formatted(Naming.all(List.copyOf(new TreeSet<>(scope.objects())))));
+        }
+    }
+}
