@@ -36,6 +36,17 @@ groups:
         annotations:
           summary: "A runbook in a folder is not deployed. The front page says why."
 
+      - alert: QuiesceNotReady
+        expr: max by (cluster, runbook, node) (quiesce_readiness{answer=~"blocked|unknown"}) == 1
+        for: 1h
+        annotations:
+          summary: "{{ $labels.runbook }} could not be approved on {{ $labels.cluster }} today. The front page says why."
+
+      - alert: QuiesceReadinessIsOld
+        expr: max by (cluster, runbook, node) (quiesce_readiness_age_seconds) > 8 * 86400
+        annotations:
+          summary: "{{ $labels.runbook }} was last checked on {{ $labels.cluster }} {{ $value | humanizeDuration }} ago."
+
       - alert: QuiesceDiskFillsUp
         expr: disk_free_bytes{job="quiesce"} / disk_total_bytes{job="quiesce"} < 0.1
         for: 10m

@@ -45,6 +45,12 @@ quiesce:
           start: systemctl start {{units}}
           nodes: [client]                               # names or roles; default: every node
           timeout: 20m
+      # Read-only runs that Quiesce starts by itself. Without a schedule it contacts no host unasked.
+      schedule:
+        state: 5m                                       # how often the cluster's state is taken
+        readiness:                                      # plan-only runs: could this be approved today?
+          - { runbook: ceph-shutdown, cron: "0 6 * * mon-fri", variables: { leaveOut: app-1 } }
+          - { runbook: ceph-stop-host, node: ce-4, every: 12h }
 
     # Open vStorage. Its nodes show each kind of power control; all of them work with any stack.
     - name: ovs-east

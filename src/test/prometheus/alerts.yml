@@ -55,3 +55,33 @@ tests:
           - exp_labels: {}
             exp_annotations:
               summary: Hosts took commands and did not answer. Look at the network and at the hosts.
+
+  - name: a blocked plan becomes unknown, and warnings call nobody
+    interval: 1m
+    input_series:
+      - series: 'quiesce_readiness{cluster="east",runbook="ceph-shutdown",answer="blocked"}'
+        values: '1x30 0x40'
+      - series: 'quiesce_readiness{cluster="east",runbook="ceph-shutdown",answer="unknown"}'
+        values: '0x30 1x40'
+      - series: 'quiesce_readiness{cluster="west",runbook="ceph-shutdown",answer="warnings"}'
+        values: '1x70'
+      - series: 'quiesce_readiness_age_seconds{cluster="east",runbook="ceph-shutdown"}'
+        values: '0+60x70'
+      - series: 'quiesce_readiness_age_seconds{cluster="west",runbook="ceph-shutdown"}'
+        values: '777600x70'
+    alert_rule_test:
+      - eval_time: 59m
+        alertname: QuiesceNotReady
+        exp_alerts: []
+      - eval_time: 61m
+        alertname: QuiesceNotReady
+        exp_alerts:
+          - exp_labels: {cluster: east, runbook: ceph-shutdown}
+            exp_annotations:
+              summary: ceph-shutdown could not be approved on east today. The front page says why.
+      - eval_time: 61m
+        alertname: QuiesceReadinessIsOld
+        exp_alerts:
+          - exp_labels: {cluster: west, runbook: ceph-shutdown}
+            exp_annotations:
+              summary: ceph-shutdown was last checked on west 9d 0h 0m 0s ago.

@@ -17,6 +17,10 @@ quiesce:
           power: { redfish: { url: "https://127.0.0.1:10202", user: admin, password-file: no-password } }
       applications:
         - { name: ledger, running: ledger status, halt: ledger stop, start: ledger start }
+      schedule:
+        readiness:
+          - { runbook: hosts-shutdown, every: 6h }
+          - { runbook: hosts-restart, every: 6h, variables: { drainLimit: never } }
     - name: ceph
       stack: ceph
       nodes:

@@ -55,7 +55,7 @@ class ArchitectureTest {
             CommentsOfVisibleTasks CompiledSchemaParser Condition CronInZone DecisionCheck DecisionScopes
             DeployedStart DeploymentCheck DeploymentRefused DiagramParser ElementProperties EndedRuns EngineFaults
             EngineFiles EngineRules EngineTime ExpressionCheck Expressions Feel FormReader FurtherFields GivenByCall
-            HistoryPlugin JobLocks KeepShutdownRecord KeptForce ListWhatWasTaken LoginPage MissingAddresses OnBehalf
+            HistoryPlugin JobLocks KeepShutdownRecord KeptForce ListWhatWasTaken LoginPage MissingAddresses
             PageTokenFilter PasswordRules PlainWordings PlanAtApproval QueriesWithoutCode ReachedEnd
             ReadOnlyExpressions ReadOnlyResolver RefusalInterceptor Respondent RestrictedParse RunEnd
             RunbookParseListener RunbookPlugin SandboxPlugin SelectNodes ShortenedExpression StartForms
@@ -128,6 +128,7 @@ class ArchitectureTest {
                         "io.quiesce.runs..",
                         "io.quiesce.notifications..",
                         "io.quiesce.powerfailure..",
+                        "io.quiesce.schedule..",
                         "io.quiesce.access..",
                         "io.quiesce.lease..")
                 .should()
@@ -151,6 +152,7 @@ class ArchitectureTest {
                         "io.quiesce.runbooks..",
                         "io.quiesce.notifications..",
                         "io.quiesce.powerfailure..",
+                        "io.quiesce.schedule..",
                         "io.quiesce.runs..",
                         "io.quiesce.metrics..")
                 .should()

@@ -71,7 +71,7 @@ class PackageRulesTest {
                 new Knowledge(
                         "inventory",
                         List.of("command"),
-                        List.of("org.yaml.snakeyaml.."),
+                        List.of("org.yaml.snakeyaml..", "org.springframework.scheduling.support"),
                         "what exists does not depend on how it is reached; it reads its file itself to name line and path"),
                 new Knowledge(
                         "plan",
@@ -270,6 +270,19 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "it starts status runbooks and stores their results, whatever they check"),
                 new Knowledge(
+                        "schedule",
+                        List.of(
+                                "inventory",
+                                "lease",
+                                "notifications",
+                                "plan",
+                                "runbooks",
+                                "status",
+                                "transcript",
+                                "execution"),
+                        List.of("org.camunda.bpm.engine..", "org.slf4j..", "org.springframework.."),
+                        "it starts only runs that can change nothing, and knows no step"),
+                new Knowledge(
                         "access",
                         List.of(),
                         List.of(
@@ -282,7 +295,7 @@ class PackageRulesTest {
                         "who may do what is told from people and groups alone"),
                 new Knowledge(
                         "metrics",
-                        List.of("command", "inventory", "runbooks", "execution"),
+                        List.of("command", "inventory", "lease", "plan", "schedule", "runbooks", "execution"),
                         List.of(
                                 "io.prometheus.metrics..",
                                 "org.springframework.boot.actuate.health..",

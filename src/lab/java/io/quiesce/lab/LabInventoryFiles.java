@@ -49,6 +49,7 @@ final class LabInventoryFiles {
             }
             appendVpools(yaml, description.path("vpools"));
             appendApplications(yaml, description.path("applications"));
+            appendSchedule(yaml, cluster);
         }
         return yaml.toString();
     }
@@ -70,6 +71,14 @@ final class LabInventoryFiles {
                         ControllerAccess.USER,
                         quoted(access.passwordFile()),
                         quoted(access.certificate()));
+    }
+
+    /** Each command costs the lab a real shell, so the intervals are long. */
+    private static void appendSchedule(StringBuilder yaml, LabCluster cluster) {
+        String runbook = cluster.stack().equals("vxvm")
+                ? "vxvm-clean-leave, node: " + cluster.nodes().get(0).name()
+                : cluster.stack() + "-shutdown";
+        yaml.append("      schedule: { state: 10m, readiness: [{ runbook: %s, every: 1h }] }\n".formatted(runbook));
     }
 
     private static void appendVpools(StringBuilder yaml, JsonNode vpools) {

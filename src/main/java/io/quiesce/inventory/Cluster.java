@@ -17,7 +17,8 @@ public record Cluster(
         List<Node> nodes,
         List<VPool> vpools,
         List<Application> applications,
-        Map<String, List<String>> facts) {
+        Map<String, List<String>> facts,
+        Schedule schedule) {
 
     public Cluster {
         Names.require("cluster", name);
@@ -25,6 +26,17 @@ public record Cluster(
         vpools = List.copyOf(vpools);
         applications = List.copyOf(applications);
         facts = Map.copyOf(facts);
+    }
+
+    /** A cluster without a schedule. */
+    public Cluster(
+            String name,
+            Stack stack,
+            List<Node> nodes,
+            List<VPool> vpools,
+            List<Application> applications,
+            Map<String, List<String>> facts) {
+        this(name, stack, nodes, vpools, applications, facts, Schedule.NONE);
     }
 
     /** A cluster without facts. */

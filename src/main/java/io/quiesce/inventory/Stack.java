@@ -52,6 +52,11 @@ public record Stack(
         return runbook.startsWith(id + "-");
     }
 
+    /** The id of the read-only runbook that finds the state of a cluster. It need not be deployed. */
+    public String statusRunbook() {
+        return id + "-status";
+    }
+
     /** Whether one runbook id could match both stacks. */
     public boolean overlaps(Stack other) {
         return isOf(other.id()) || other.isOf(id);

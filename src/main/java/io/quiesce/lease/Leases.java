@@ -84,16 +84,19 @@ public final class Leases {
     }
 
     /**
-     * The lease of a run.
+     * The cluster and the start values of a run that holds the lock, or of a {@link ReadOnlyRun}.
      *
-     * @throws IllegalStateException if the run holds none: then it may not act
+     * @throws IllegalStateException if the run is neither
      */
     public Lease ofRun(String runId) {
         return ofRunIfAny(runId)
+                .or(() -> select("select * from read_only_run where root_id = ?", runId)
+                        .optional())
                 .orElseThrow(() -> new IllegalStateException(
                         "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
     }
 
+    /** Returns empty unless the run holds the cluster lock. */
     public Optional<Lease> ofRunIfAny(String runId) {
         return select("select * from lease where root_id = ?", runId).optional();
     }
@@ -169,7 +172,7 @@ public final class Leases {
         return jdbc.sql(sql).params(values).query(Leases::read);
     }
 
-    private static Lease read(ResultSet row, int index) throws SQLException {
+    static Lease read(ResultSet row, int index) throws SQLException {
         return new Lease(
                 row.getString("cluster"),
                 row.getString("root_id"),

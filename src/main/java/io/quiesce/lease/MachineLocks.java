@@ -46,11 +46,14 @@ public final class MachineLocks {
     }
 
     /**
-     * Locks all of these machines for a run, or none of them.
+     * Locks all of these machines for a run, or none of them. A {@link ReadOnlyRun} locks none, and is never refused.
      *
      * @return for each node whose machine another run holds, a sentence that names that run; empty on success
      */
     public Map<String, String> take(String runId, Collection<SeenMachine> machines) {
+        if (isReadOnly(runId)) {
+            return Map.of();
+        }
         for (int tried = 1; ; tried++) {
             try {
                 return tryToTake(runId, machines);
@@ -60,6 +63,14 @@ public final class MachineLocks {
                 }
             }
         }
+    }
+
+    private boolean isReadOnly(String runId) {
+        return jdbc.sql("select count(*) from read_only_run where root_id = ?")
+                        .param(runId)
+                        .query(Long.class)
+                        .single()
+                > 0;
     }
 
     private Map<String, String> tryToTake(String runId, Collection<SeenMachine> machines) {

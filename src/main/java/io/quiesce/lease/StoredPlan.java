@@ -1,6 +1,9 @@
 package io.quiesce.lease;
 
+import io.quiesce.basics.Json;
+import io.quiesce.plan.Finding;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,11 @@ public record StoredPlan(
         @Nullable String survey,
         @Nullable String approvedBy,
         @Nullable AgreedPlan before) {
+
+    public List<Finding> findings() {
+        String subject = "the plan of a run";
+        return List.of(Json.read(subject, Json.readTree(subject, body).path("findings"), Finding[].class));
+    }
 
     /** The last plan that a person agreed to: this one, or one that it has replaced. */
     public Optional<AgreedPlan> lastAgreed() {

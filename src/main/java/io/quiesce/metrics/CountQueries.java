@@ -32,7 +32,7 @@ final class CountQueries {
                         else coalesce(E.BUSINESS_KEY_, '') end as CLUSTER_
                 from ACT_RU_EXECUTION E
                 join ACT_RE_PROCDEF D on D.ID_ = E.PROC_DEF_ID_
-                where E.ID_ = E.ROOT_PROC_INST_ID_) R
+                where E.ID_ = E.ROOT_PROC_INST_ID_ and E.ID_ not in (select root_id from read_only_run)) R
             group by KEY_, CLUSTER_""";
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";

@@ -129,11 +129,11 @@ final class Gauges implements MultiCollector {
         return gauge.build();
     }
 
-    private static GaugeSnapshot.Builder gauge(String name, String help) {
+    static GaugeSnapshot.Builder gauge(String name, String help) {
         return GaugeSnapshot.builder().name(name).help(help);
     }
 
-    private static GaugeDataPointSnapshot point(double number, Labels labels) {
+    static GaugeDataPointSnapshot point(double number, Labels labels) {
         return GaugeDataPointSnapshot.builder().value(number).labels(labels).build();
     }
 }

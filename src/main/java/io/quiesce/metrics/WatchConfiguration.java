@@ -3,7 +3,9 @@ package io.quiesce.metrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quiesce.execution.engines.Presence;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.NotDeployed;
+import io.quiesce.schedule.Readinesses;
 import java.time.Clock;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -32,6 +34,14 @@ class WatchConfiguration {
                 new Gauges(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
         registry.register(figures);
         return figures;
+    }
+
+    @Bean
+    ReadinessGauges readinessGauges(
+            PrometheusRegistry registry, Readinesses readinesses, ReadOnlyRuns runs, Clock clock) {
+        ReadinessGauges gauges = new ReadinessGauges(readinesses, runs, clock);
+        registry.register(gauges);
+        return gauges;
     }
 
     /**

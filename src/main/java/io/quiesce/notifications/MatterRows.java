@@ -28,13 +28,14 @@ final class MatterRows {
             where not exists (select 1 from matter m where m.subject = T.ID_)
             order by T.CREATE_TIME_""";
 
-    /** The engine copies an incident to each calling process. Only the original counts. */
+    /** The engine copies an incident to each calling process. Only the original counts. A read-only run ends by itself. */
     private static final String INCIDENTS =
             """
             select E.ROOT_PROC_INST_ID_ as run, I.ID_ as subject, I.INCIDENT_TIMESTAMP_ as since
             from ACT_RU_INCIDENT I join ACT_RU_EXECUTION E on E.ID_ = I.PROC_INST_ID_
             where (I.CAUSE_INCIDENT_ID_ is null or I.CAUSE_INCIDENT_ID_ = I.ID_)
               and not exists (select 1 from matter m where m.subject = I.ID_)
+              and E.ROOT_PROC_INST_ID_ not in (select root_id from read_only_run)
             order by I.INCIDENT_TIMESTAMP_""";
 
     /** Cleaning up after a deleted run is no step of a diagram, so it has no incident. */
@@ -59,9 +60,13 @@ final class MatterRows {
         this.jdbc = jdbc;
     }
 
-    /** Records the end of a run in the caller's transaction. A second call changes nothing and does not throw. */
+    /**
+     * Records the end of a run in the caller's transaction, unless it is read-only. A second call changes nothing and
+     * does not throw.
+     */
     void recordEnd(String run, Instant now) {
-        if (of(run).isEmpty()) {
+        String readOnly = "select count(*) from read_only_run where root_id = ?";
+        if (of(run).isEmpty() && jdbc.sql(readOnly).param(run).query(Long.class).single() == 0) {
             insert(NoticeKind.END, run, run, now, now, now);
         }
     }

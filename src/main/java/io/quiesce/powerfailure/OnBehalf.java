@@ -1,11 +1,11 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.runbooks.questions.Respondent;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.Group;
-import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.springframework.stereotype.Component;
 
 /** Carries out a person's earlier decision under that person's name and current rights. */
@@ -21,13 +21,12 @@ final class OnBehalf {
     }
 
     <T> T of(String person, Supplier<T> act) {
-        List<String> groups = groups(person);
-        return as(() -> identity.setAuthentication(person, groups), act);
+        return new Respondent(person, groups(person)).acts(identity, act);
     }
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
     <T> T ofOperator(String person, Supplier<T> act) {
-        return as(() -> identity.setAuthentication(person, List.of(OPERATOR)), act);
+        return new Respondent(person, List.of(OPERATOR)).acts(identity, act);
     }
 
     void ofOperator(String person, Runnable act) {
@@ -35,20 +34,6 @@ final class OnBehalf {
             act.run();
             return person;
         });
-    }
-
-    private <T> T as(Runnable login, Supplier<T> act) {
-        Authentication before = identity.getCurrentAuthentication();
-        login.run();
-        try {
-            return act.get();
-        } finally {
-            if (before == null) {
-                identity.clearAuthentication();
-            } else {
-                identity.setAuthentication(before.getUserId(), before.getGroupIds(), before.getTenantIds());
-            }
-        }
     }
 
     /** Returns a refusal if the person who approved in advance is no longer an approver; otherwise empty. */
@@ -61,8 +46,9 @@ final class OnBehalf {
 
     /** Queries without authentication, because the visitor of a page may not read other people's groups. */
     private List<String> groups(String person) {
-        return as(identity::clearAuthentication, () -> identity.createGroupQuery().groupMember(person).list().stream()
-                .map(Group::getId)
-                .toList());
+        return new Respondent("", List.of())
+                .acts(identity, () -> identity.createGroupQuery().groupMember(person).list().stream()
+                        .map(Group::getId)
+                        .toList());
     }
 }

@@ -4,6 +4,7 @@ import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.execution.Work;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,12 +29,14 @@ final class Reconciler {
     private final Work work;
     private final RunEnd runEnd;
     private final RuntimeService runtime;
+    private final ReadOnlyEnds readOnly;
 
-    Reconciler(Leases leases, Work work, RunEnd runEnd, RuntimeService runtime) {
+    Reconciler(Leases leases, Work work, RunEnd runEnd, RuntimeService runtime, ReadOnlyEnds readOnly) {
         this.leases = leases;
         this.work = work;
         this.runEnd = runEnd;
         this.runtime = runtime;
+        this.readOnly = readOnly;
     }
 
     @Scheduled(fixedDelayString = "${quiesce.reconcile-every:PT5S}")
@@ -41,6 +44,7 @@ final class Reconciler {
         try {
             endPhasesWithoutRun();
             checkLeases();
+            readOnly.endWhatHangs();
         } catch (RuntimeException e) {
             // the work package already logs a database outage once
             if (DatabaseTrouble.of(e).isEmpty()) {

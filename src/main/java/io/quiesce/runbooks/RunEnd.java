@@ -4,6 +4,7 @@ import io.quiesce.execution.Work;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.springframework.stereotype.Component;
 /**
  * Handles the end of a run. A run that reaches an end event releases its lease in the same transaction, unless its
  * effect is unknown. For a deleted run, a clean-up step looks at how far the run got, and then releases or keeps the
- * lease.
+ * lease. A read-only run has no lease, and leaves nothing to clean up.
  */
 @Component
 final class RunEnd {
@@ -32,13 +33,21 @@ final class RunEnd {
     private final Transcript transcript;
     private final AbortedRuns aborted;
     private final List<RunOver> listeners;
+    private final ReadOnlyEnds readOnly;
 
-    RunEnd(Leases leases, Work work, Transcript transcript, AbortedRuns aborted, List<RunOver> listeners) {
+    RunEnd(
+            Leases leases,
+            Work work,
+            Transcript transcript,
+            AbortedRuns aborted,
+            List<RunOver> listeners,
+            ReadOnlyEnds readOnly) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
         this.aborted = aborted;
         this.listeners = listeners;
+        this.readOnly = readOnly;
     }
 
     void ended(ExecutionEntity process) {
@@ -46,6 +55,10 @@ final class RunEnd {
         if (!process.getProcessInstanceId().equals(runId)) {
             return;
         }
+        if (reachedAnEnd(process)) {
+            readOnly.reachedAnEnd(process);
+        }
+        readOnly.ended(runId);
         leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
                 listeners.forEach(listener -> listener.over(runId));

@@ -5,9 +5,11 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
 import io.quiesce.runbooks.questions.DecisionCheck;
+import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.runbooks.rules.model.StepReference;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Question;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import org.camunda.bpm.engine.impl.el.FixedValue;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
+import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.pvm.process.TransitionImpl;
@@ -40,6 +43,7 @@ import org.springframework.stereotype.Component;
  * <ul>
  *   <li>A service task whose delegate is a {@link Step} becomes a wait state.
  *   <li>A user task with the property {@code choices} gets its answer checked and kept.
+ *   <li>A read-only run stops at any user task, which is never created.
  *   <li>An end with the property {@code sets} sets that variable; an end of a run sets {@code outcome} to its own id.
  *   <li>A process that is not for Tasklist is a phase: it can be called, but not started by itself.
  *   <li>Each sequence flow taken is written to the transcript.
@@ -54,18 +58,21 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     private final ObjectProvider<Transcript> transcript;
     private final ObjectProvider<DecisionCheck> decisions;
     private final ObjectProvider<RunEnd> runEnd;
+    private final ObjectProvider<ReadOnlyEnds> readOnly;
 
     RunbookParseListener(
             BeanFactory beans,
             ObjectProvider<Work> work,
             ObjectProvider<Transcript> transcript,
             ObjectProvider<DecisionCheck> decisions,
-            ObjectProvider<RunEnd> runEnd) {
+            ObjectProvider<RunEnd> runEnd,
+            ObjectProvider<ReadOnlyEnds> readOnly) {
         this.beans = beans;
         this.work = work;
         this.transcript = transcript;
         this.decisions = decisions;
         this.runEnd = runEnd;
+        this.readOnly = readOnly;
     }
 
     @Override
@@ -113,11 +120,13 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
 
     @Override
     public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
+        UserTaskActivityBehavior asking = (UserTaskActivityBehavior) activity.getActivityBehavior();
+        activity.setActivityBehavior(new UnlessReadOnly(asking, activity));
         Map<String, String> properties = ElementProperties.of(element);
         if (properties.containsKey("choices")) {
             Choices choices = Choices.of(activity.getId(), properties);
             AskedQuestion.keep(activity, element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "formRef"), choices);
-            TaskDefinition definition = ((UserTaskActivityBehavior) activity.getActivityBehavior()).getTaskDefinition();
+            TaskDefinition definition = asking.getTaskDefinition();
             definition.addBuiltInTaskListener(
                     TaskListener.EVENTNAME_CREATE, task -> decisions.getObject().opened((TaskEntity) task));
             definition.addBuiltInTaskListener(
@@ -125,6 +134,26 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
                     task -> decisions.getObject().answered((TaskEntity) task, choices));
             definition.addBuiltInTaskListener(
                     TaskListener.EVENTNAME_DELETE, task -> decisions.getObject().withdrawn((TaskEntity) task));
+        }
+    }
+
+    /** The token of a read-only run waits here, without a task, until the run is ended. */
+    private final class UnlessReadOnly extends UserTaskActivityBehavior {
+
+        private final ActivityImpl activity;
+
+        UnlessReadOnly(UserTaskActivityBehavior asking, ActivityImpl activity) {
+            super(asking.getTaskDecorator());
+            this.activity = activity;
+        }
+
+        @Override
+        public void performExecution(ActivityExecution execution) throws Exception {
+            String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
+            if (!readOnly.getObject()
+                    .stopsAt(runId, execution, AskedQuestion.of(activity).orElse(Question.CUSTOM))) {
+                super.performExecution(execution);
+            }
         }
     }
 

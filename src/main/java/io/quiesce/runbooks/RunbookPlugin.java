@@ -1,10 +1,13 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.basics.Starter;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
 import io.quiesce.runbooks.questions.KeptForce;
+import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.runbooks.refusals.RefusalInterceptor;
 import io.quiesce.runbooks.refusals.TextLimits;
 import io.quiesce.runbooks.tasks.AnsweredForms;
@@ -13,8 +16,14 @@ import io.quiesce.transcript.RefusedAttempts;
 import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.interceptor.Command;
+import org.camunda.bpm.engine.impl.interceptor.CommandContext;
+import org.camunda.bpm.engine.impl.jobexecutor.TimerStartEventJobHandler;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -60,6 +69,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         engine.setTaskService(new AnsweredTasks(force::getObject, transcript::getObject, steps.variables()));
         engine.setFormService(new AnsweredForms(force::getObject, transcript::getObject, steps.variables()));
 
+        engine.setCustomJobHandlers(joined(engine.getCustomJobHandlers(), List.of(new TimerStart(engine))));
         // the first interceptor sees the refusals of all others
         engine.setCustomPreCommandInterceptorsTxRequired(joined(
                 List.of(new RefusalInterceptor(engine, attempts::getObject)),
@@ -67,6 +77,38 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
         // unlike pre-command interceptors, these run within the engine's transaction
         engine.setCustomPostCommandInterceptorsTxRequired(
                 joined(engine.getCustomPostCommandInterceptorsTxRequired(), List.of(new TextLimits(jdbc::getObject))));
+    }
+
+    /**
+     * Replaces the engine's handler of timer start events. The run starts in a transaction of its own, so that a refusal
+     * undoes only the start. The timer's job then ends normally, and the next one is scheduled.
+     */
+    private final class TimerStart extends TimerStartEventJobHandler {
+
+        private final ProcessEngineConfigurationImpl engine;
+
+        TimerStart(ProcessEngineConfigurationImpl engine) {
+            this.engine = engine;
+        }
+
+        @Override
+        protected void startProcessInstance(CommandContext job, String tenantId, ProcessDefinition runbook) {
+            Command<String> start = context -> context.runWithoutAuthorization(() -> {
+                super.startProcessInstance(context, tenantId, runbook);
+                return runbook.getId();
+            });
+            try {
+                new Respondent(Starter.TIMER, List.of())
+                        .acts(engine.getIdentityService(), () -> engine.getCommandExecutorTxRequiresNew()
+                                .execute(start));
+            } catch (RuntimeException problem) {
+                Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+                String request = refusal.requestDescription().isEmpty()
+                        ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
+                        : refusal.requestDescription();
+                attempts.getObject().keep(Optional.empty(), Starter.TIMER, request + ": " + refusal.getMessage());
+            }
+        }
     }
 
     /** The engine's lists are null until a plugin sets them. Later plugins add to the result. */

@@ -19,10 +19,17 @@ final class LabWithoutInventory implements ApplicationContextInitializer<Generic
 
     /** A pretended node goes down or comes up within seconds. */
     private static final Map<String, Object> SHORT_TIMEOUTS = Map.of(
-            "quiesce.drain.stuck-after", "30s",
-            "quiesce.drain.down-within", "45s",
-            "quiesce.start.answer-within", "2m",
-            "quiesce.vxvm.done-within", "1m");
+            "quiesce.drain.stuck-after",
+            "30s",
+            "quiesce.drain.down-within",
+            "45s",
+            "quiesce.start.answer-within",
+            "2m",
+            "quiesce.vxvm.done-within",
+            "1m",
+            // the nodes share the processors of this machine
+            "quiesce.schedule.at-once",
+            "1");
 
     @Override
     public void initialize(GenericApplicationContext context) {

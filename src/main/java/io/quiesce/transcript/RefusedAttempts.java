@@ -1,6 +1,8 @@
 package io.quiesce.transcript;
 
+import io.quiesce.basics.Starter;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -14,6 +16,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Records refused requests. Commits in its own transaction, because the request is rolled back. Thread-safe. */
 @Component
 public final class RefusedAttempts {
+
+    private static final Duration RECENT = Duration.ofDays(1);
 
     private final JdbcClient jdbc;
     private final Transcript transcript;
@@ -40,12 +44,34 @@ public final class RefusedAttempts {
         atOnce.executeWithoutResult(status -> {
             if (runId.isPresent()) {
                 transcript.note(runId.get(), person, "%s was refused: %s".formatted(person, why));
-                return;
+            } else {
+                insert(person, why);
             }
-            jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")
-                    .params(Instant.now(clock).atOffset(ZoneOffset.UTC), person, Transcript.cut(why))
-                    .update();
         });
+    }
+
+    private void insert(String person, String why) {
+        if (Starter.isAutomatic(person)) {
+            // a timer repeats its attempt without end
+            jdbc.sql("delete from refused_attempt where person = ? and text = ?")
+                    .params(person, Transcript.cut(why))
+                    .update();
+        }
+        jdbc.sql("insert into refused_attempt (refused_at, person, text) values (?, ?, ?)")
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), person, Transcript.cut(why))
+                .update();
+    }
+
+    /** Returns the timer starts that were refused in the last 24 hours, the newest first. */
+    public List<RefusedAttempt> ofTimers() {
+        String sql =
+                """
+                select refused_at as at, person, text from refused_attempt
+                where person = ? and refused_at > ? order by no desc limit 100""";
+        return jdbc.sql(sql)
+                .params(Starter.TIMER, Instant.now(clock).minus(RECENT).atOffset(ZoneOffset.UTC))
+                .query(RefusedAttempt.class)
+                .list();
     }
 
     /** Returns the latest attempts that belong to no run, the newest first. */

@@ -73,12 +73,13 @@ public final class RunMemos {
         return jdbc.sql(sql).query(String.class).list();
     }
 
-    /** Returns the latest memos of a cluster, the newest first. */
+    /** Returns the latest memos of a cluster, the newest first. Read-only runs leave nothing for later runs. */
     public List<DatedMemo> latest(MemoKind kind, String cluster, int atMost) {
         String sql =
                 """
                 select root_id as runId, made_at as madeAt, body from %s
-                where cluster = ? order by made_at desc fetch first %s rows only"""
+                where cluster = ? and root_id not in (select root_id from read_only_run)
+                order by made_at desc fetch first %s rows only"""
                         .formatted(kind.table, atMost);
         return jdbc.sql(sql).param(cluster).query(DatedMemo.class).list();
     }

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Tests the metrics that Prometheus scrapes during runs. */
 @InEngine
@@ -49,6 +50,9 @@ class GaugesIT {
 
     @LocalServerPort
     int port;
+
+    @Autowired
+    private JdbcClient jdbc;
 
     @Autowired
     Runs runs;
@@ -88,6 +92,7 @@ class GaugesIT {
         started.stream()
                 .filter(run -> !runs.isOver(run))
                 .forEach(run -> runtime.deleteProcessInstance(run, "the test is over"));
+        jdbc.sql("delete from readiness").update();
     }
 
     /** Other tests share this application, so their leftovers may be counted too. */
@@ -104,6 +109,11 @@ class GaugesIT {
         leases.take(new Lease("test-ovs", draining, "oneStep", "olga", "a reason", Map.of(), Instant.now()));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 5, 9, "volumes", "[]"));
         transcript.recordSample(draining, "flush", new Sample(Instant.now(), 4, 9, "volumes", "[]"));
+        jdbc.sql(
+                        """
+                insert into readiness (cluster, runbook, node, by_timer, answer, reason, run_id, changed_by, checked_at)
+                values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""")
+                .update();
         hang.awaitBegun(1);
         runs.awaitIncident(broken);
         runs.deploy(question());
@@ -115,6 +125,8 @@ class GaugesIT {
                         "quiesce_runs{cluster=\"test-ovs\",runbook=\"watched\"} 2.0",
                         "quiesce_questions{group=\"watchers\"} 2.0",
                         "quiesce_drain_left{cluster=\"test-ovs\",unit=\"volumes\"} 4.0",
+                        "quiesce_readiness{answer=\"blocked\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 1.0",
+                        "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
                         "quiesce_engine_may_act 1.0"));
 
         String scraped = scraped();

@@ -66,7 +66,16 @@ class AccessConfiguration {
             + " frame-ancestors 'self'";
 
     private static final String[] OUR_PAGES = {
-        "/", "/runs", "/runs.csv", "/runs/**", "/notices/**", "/in-advance/**", "/power-failure", "/login", "/logout"
+        "/",
+        "/runs",
+        "/runs.csv",
+        "/runs/**",
+        "/notices/**",
+        "/in-advance/**",
+        "/power-failure",
+        "/readiness",
+        "/login",
+        "/logout"
     };
 
     private static final RequestMatcher PROBES = paths("/actuator/health/liveness", "/actuator/health/readiness");

@@ -111,6 +111,11 @@ public record Failure(
                 code);
     }
 
+    /** Returns the step and what went wrong, for people who are not shown the whole failure. */
+    public String summary() {
+        return "%s: %s".formatted(step, text);
+    }
+
     private static String cut(String text) {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT - 1) + "…";
     }

@@ -9,6 +9,7 @@ import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.Role;
+import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.VPool;
 import io.quiesce.inventory.yaml.Grammar.HostAndPort;
@@ -36,7 +37,9 @@ final class InventoryReader {
     static final int MAX_NODES = 20_000;
     static final String UNREAD = "unread";
 
-    private static final String[] CLUSTER_KEYS = {"name", "stack", "ssh", "nodes", "vpools", "applications", "facts"};
+    private static final String[] CLUSTER_KEYS = {
+        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule"
+    };
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo"
     };
@@ -90,7 +93,8 @@ final class InventoryReader {
         List<VPool> vpools = vpools(fields, stack);
         Map<String, List<String>> facts = facts(fields);
         List<Application> applications = applications(fields, new ApplicationReader(nodes, facts));
-        return new Cluster(name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications, facts);
+        Schedule schedule = new ScheduleReader(stack, nodes).read(fields);
+        return new Cluster(name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications, facts, schedule);
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */

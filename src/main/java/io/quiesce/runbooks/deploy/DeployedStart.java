@@ -2,6 +2,8 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +22,7 @@ public final class DeployedStart {
 
     private final StepCatalogue steps;
     private final Map<String, StartConditions> read = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> withPlan = new ConcurrentHashMap<>();
 
     DeployedStart(StepCatalogue steps) {
         this.steps = steps;
@@ -28,6 +31,15 @@ public final class DeployedStart {
     public StartConditions of(ProcessDefinition runbook) {
         return read.computeIfAbsent(
                 runbook.getId(), any -> StartConditions.of(runbook.getKey(), files(runbook.getDeploymentId()), steps));
+    }
+
+    /** Whether the runbook makes a plan and has a person approve it. */
+    public boolean hasPlan(ProcessDefinition runbook) {
+        return withPlan.computeIfAbsent(runbook.getId(), any -> {
+            Outline outline = DrawnRunbook.of(runbook.getKey(), files(runbook.getDeploymentId()), Map.of(), steps)
+                    .outline();
+            return outline.hasSurvey() && outline.hasApproval();
+        });
     }
 
     /** Reads without an authorization check. A person who may start a runbook needs no right to read its files. */

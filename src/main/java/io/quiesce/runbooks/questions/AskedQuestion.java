@@ -40,7 +40,8 @@ public final class AskedQuestion {
         return of(task).idAt(Objects.toString(task.getTaskDefinitionKey(), ""));
     }
 
-    private static Optional<Question> of(ActivityImpl activity) {
+    /** Returns empty if the task names no choices. */
+    public static Optional<Question> of(ActivityImpl activity) {
         return choices(activity).map(choices -> choices.declared().orElseGet(() -> guess(activity, choices)));
     }
 

@@ -3,10 +3,12 @@ package io.quiesce.runbooks.questions;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngineServices;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 
-/** The person who reads or answers a question, or deletes a run. */
+/** The person who reads or answers a question, or starts or deletes a run. */
 public record Respondent(String name, Collection<String> groups) {
 
     /** Returns the authenticated person. The name is empty if there is none. */
@@ -17,5 +19,24 @@ public record Respondent(String name, Collection<String> groups) {
         }
         List<String> groups = now.getGroupIds() == null ? List.of() : now.getGroupIds();
         return new Respondent(now.getUserId(), new TreeSet<>(groups));
+    }
+
+    /** Calls the engine as this person, or without any authentication if the name is empty. */
+    public <T> T acts(IdentityService identity, Supplier<T> call) {
+        Authentication before = identity.getCurrentAuthentication();
+        if (name.isEmpty()) {
+            identity.clearAuthentication();
+        } else {
+            identity.setAuthentication(name, List.copyOf(groups));
+        }
+        try {
+            return call.get();
+        } finally {
+            if (before == null) {
+                identity.clearAuthentication();
+            } else {
+                identity.setAuthentication(before);
+            }
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.runs.control;
 
 import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runs.search.LastRuns;
 import io.quiesce.transcript.NeededRuns;
 import java.time.Clock;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.slf4j.Logger;
@@ -23,7 +25,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Removes runs that ended long ago, if a setting asks for it.
+ * Removes runs that ended long ago, if a setting asks for it. Always removes all but the latest routine runs.
  *
  * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. These runs
  * stay, however old they are:
@@ -67,7 +69,8 @@ final class OldRuns {
             "power_failure_question",
             "power_failure_run",
             "command",
-            "work");
+            "work",
+            "read_only_run");
 
     private static final String OF_COMMANDS = "command_no in (select no from command where root_id = ?)";
 
@@ -82,6 +85,9 @@ final class OldRuns {
     /** The batch size. The next scheduled pass removes more runs. */
     private static final int AT_ONCE = 500;
 
+    /** How many routine runs of one runbook on one cluster are kept. */
+    static final int ROUTINE_KEPT = 5;
+
     private static final Logger log = LoggerFactory.getLogger(OldRuns.class);
 
     private final RunsSettings settings;
@@ -91,6 +97,7 @@ final class OldRuns {
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final ReadOnlyRuns readOnly;
 
     OldRuns(
             RunsSettings settings,
@@ -99,7 +106,8 @@ final class OldRuns {
             HistoryService history,
             JdbcClient jdbc,
             PlatformTransactionManager transactions,
-            Clock clock) {
+            Clock clock,
+            ReadOnlyRuns readOnly) {
         this.settings = settings;
         this.needed = needed;
         this.lastRuns = lastRuns;
@@ -107,6 +115,7 @@ final class OldRuns {
         this.jdbc = jdbc;
         this.transaction = new TransactionTemplate(transactions);
         this.clock = clock;
+        this.readOnly = readOnly;
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
@@ -115,11 +124,22 @@ final class OldRuns {
         if (keepFor == null) {
             return;
         }
-        try {
+        unlessDatabaseIsAway(() -> {
             int removed = remove(Instant.now(clock).minus(keepFor));
             if (removed > 0) {
                 log.info("{} runs were removed that ended more than {} days ago", removed, keepFor.toDays());
             }
+        });
+    }
+
+    @Scheduled(initialDelay = 60_000, fixedDelay = 60_000)
+    void pollRoutine() {
+        unlessDatabaseIsAway(this::removeSurplus);
+    }
+
+    private static void unlessDatabaseIsAway(Runnable removal) {
+        try {
+            removal.run();
         } catch (RuntimeException e) {
             // the package work already logs a database outage, once
             if (DatabaseTrouble.of(e).isEmpty()) {
@@ -135,14 +155,31 @@ final class OldRuns {
      */
     int remove(Instant before) {
         Set<String> stay = lastRuns.ids();
-        needed.stream().forEach(runs -> stay.addAll(runs.now()));
+        stay.addAll(neededRuns());
+        int removed = remove(candidates(before, AT_ONCE + stay.size()), stay);
+        delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
+        return removed;
+    }
+
+    /** Removes the routine runs that later ones have replaced. */
+    void removeSurplus() {
+        List<String> surplus = readOnly.surplus(ROUTINE_KEPT);
+        if (!surplus.isEmpty()) {
+            remove(surplus, neededRuns());
+        }
+    }
+
+    private Set<String> neededRuns() {
+        return needed.stream().flatMap(runs -> runs.now().stream()).collect(Collectors.toSet());
+    }
+
+    private int remove(List<String> candidates, Set<String> stay) {
         int removed = 0;
-        for (String run : candidates(before, AT_ONCE + stay.size())) {
+        for (String run : candidates) {
             if (!stay.contains(run) && Boolean.TRUE.equals(transaction.execute(status -> remove(run)))) {
                 removed++;
             }
         }
-        delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
         return removed;
     }
 

@@ -73,9 +73,9 @@ public final class RepeatedRun {
         return !answers.isEmpty() && answers.stream().allMatch("reject"::equals);
     }
 
-    /** Whether no other run was started on its cluster since. */
+    /** Whether no other run has taken the lock of its cluster since. */
     public boolean isLast(RunFacts run) {
-        RunQuery ofCluster = RunQuery.of(Map.of("cluster", run.cluster()), ZoneOffset.UTC);
+        RunQuery ofCluster = RunQuery.of(Map.of("cluster", run.cluster(), "kind", "maintenance"), ZoneOffset.UTC);
         return search.all(ofCluster, 1).equals(List.of(run.id()));
     }
 

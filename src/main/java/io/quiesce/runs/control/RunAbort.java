@@ -1,6 +1,7 @@
 package io.quiesce.runs.control;
 
 import io.quiesce.database.TransientErrors;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.visitor.Privilege;
@@ -61,6 +62,7 @@ public final class RunAbort {
     private final Transcript transcript;
     private final UndrawnAbort undrawn;
     private final TransactionTemplate transaction;
+    private final ReadOnlyRuns readOnly;
 
     RunAbort(
             RuntimeService runtime,
@@ -69,7 +71,8 @@ public final class RunAbort {
             ActivityQueries activityQueries,
             Transcript transcript,
             UndrawnAbort undrawn,
-            PlatformTransactionManager transactions) {
+            PlatformTransactionManager transactions,
+            ReadOnlyRuns readOnly) {
         this.runtime = runtime;
         this.history = history;
         this.identity = identity;
@@ -77,6 +80,7 @@ public final class RunAbort {
         this.transcript = transcript;
         this.undrawn = undrawn;
         this.transaction = new TransactionTemplate(transactions);
+        this.readOnly = readOnly;
     }
 
     /**
@@ -147,7 +151,8 @@ public final class RunAbort {
     }
 
     private void abortAndRecord(String runId, String person, String reason) {
-        if (activityQueries.waitsFor(MESSAGE, runId)) {
+        // a read-only run has nothing to undo, and its diagram's handler might try
+        if (activityQueries.waitsFor(MESSAGE, runId) && !readOnly.contains(runId)) {
             sendAbort(runId);
         } else {
             undrawn.abort(runId, new RecordedAbort(person, reason));
@@ -189,7 +194,7 @@ public final class RunAbort {
 
     /** Returns why an active run cannot be aborted at present; empty if it can. */
     public Optional<String> obstacle(String runId) {
-        if (activityQueries.waitsFor(MESSAGE, runId)) {
+        if (activityQueries.waitsFor(MESSAGE, runId) || readOnly.contains(runId)) {
             return Optional.empty();
         }
         if (activityQueries.isAborting(runId)) {

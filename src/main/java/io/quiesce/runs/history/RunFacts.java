@@ -3,6 +3,7 @@ package io.quiesce.runs.history;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.quiesce.basics.Durations;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.Readiness.Answer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,11 +39,21 @@ public record RunFacts(
 
     /** Returns the status of an ended run. A debt lowers a good end to {@link Tone#remarks}. */
     public Tone tone(Optional<RunbookEnd> end) {
+        if (state == RunState.planned) {
+            return planTone();
+        }
         if (state == RunState.deleted || outcome == null) {
             return Tone.bad;
         }
         Tone tone = end.flatMap(RunbookEnd::tone).orElse(Tone.over);
         return tone == Tone.good && !owed.isEmpty() ? Tone.remarks : tone;
+    }
+
+    private Tone planTone() {
+        if (Answer.READY.outcome().equals(outcome)) {
+            return Tone.good;
+        }
+        return Answer.WARNINGS.outcome().equals(outcome) ? Tone.remarks : Tone.bad;
     }
 
     /** Returns the cluster and the node, if any, such as {@code vx-lab/vx-1}. */

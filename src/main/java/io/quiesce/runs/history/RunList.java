@@ -2,7 +2,10 @@ package io.quiesce.runs.history;
 
 import io.quiesce.execution.api.VariableRole;
 import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.runbooks.deploy.DeletedInstance;
@@ -46,6 +49,7 @@ public final class RunList {
     private final DeletedHistory deleted;
     private final JdbcClient jdbc;
     private final List<String> reasonVariables;
+    private final ReadOnlyRuns readOnly;
 
     RunList(
             HistoryService history,
@@ -54,7 +58,8 @@ public final class RunList {
             Debts debts,
             DeletedHistory deleted,
             JdbcClient jdbc,
-            StepCatalogue steps) {
+            StepCatalogue steps,
+            ReadOnlyRuns readOnly) {
         this.history = history;
         this.identity = identity;
         this.aborted = aborted;
@@ -62,6 +67,7 @@ public final class RunList {
         this.deleted = deleted;
         this.jdbc = jdbc;
         this.reasonVariables = steps.variables().withRole(VariableRole.END_REASON);
+        this.readOnly = readOnly;
     }
 
     /** The facts of these runs, in this order; one that does not exist is left out. */
@@ -132,7 +138,8 @@ public final class RunList {
                 .flatMap(name -> jdbc.sql(sql).params(runId, name).query(String.class).list().stream())
                 .filter(Objects::nonNull)
                 .findFirst()
-                .filter(reason -> !reason.isEmpty());
+                .filter(reason -> !reason.isEmpty())
+                .or(() -> readOnly.of(runId).map(ReadOnlyRun::why).filter(why -> !why.isEmpty()));
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */
@@ -164,18 +171,37 @@ public final class RunList {
             ends.put(id, new HistoricEnd(UndrawnAbort.OUTCOME, name));
         });
         Map<String, List<Debt>> owed = debts.of(ids);
+        Map<String, Answer> answers = planAnswers(ids);
+        answers.forEach(
+                (id, answer) -> ends.put(id, new HistoricEnd(answer.outcome(), "Plan only: " + answer.label())));
         return roots.stream()
                 .map(root -> facts(
                         root,
+                        answers.containsKey(root.getId()) ? RunState.planned : state(root),
                         startValues.getOrDefault(root.getId(), Map.of()),
                         ends.get(root.getId()),
                         owed.getOrDefault(root.getId(), List.of())))
                 .toList();
     }
 
+    /** Returns the answers of those runs that were plan-only and have ended. */
+    private Map<String, Answer> planAnswers(List<String> ids) {
+        Map<String, Answer> answers = new HashMap<>();
+        for (ReadOnlyRun run : readOnly.of(ids)) {
+            Answer answer = run.answer();
+            if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY && run.endedAt() != null && answer != null) {
+                answers.put(run.id(), answer);
+            }
+        }
+        return answers;
+    }
+
     private static RunFacts facts(
-            HistoricProcessInstance root, Map<String, String> startValues, @Nullable HistoricEnd end, List<Debt> owed) {
-        RunState state = state(root);
+            HistoricProcessInstance root,
+            RunState state,
+            Map<String, String> startValues,
+            @Nullable HistoricEnd end,
+            List<Debt> owed) {
         String businessKey = Objects.requireNonNullElse(root.getBusinessKey(), "");
         return new RunFacts(
                 root.getId(),
@@ -210,7 +236,7 @@ public final class RunList {
 
     /** A run aborted without an abort handler has an outcome too, although the engine records it as deleted. */
     private static boolean hasOutcome(RunState state, HistoricEnd end) {
-        return state == RunState.ended || end.id().equals(UndrawnAbort.OUTCOME);
+        return state == RunState.ended || state == RunState.planned || end.id().equals(UndrawnAbort.OUTCOME);
     }
 
     private static @Nullable String ending(
@@ -220,7 +246,7 @@ public final class RunList {
         }
         return switch (state) {
             case running -> null;
-            case ended -> withDebts(end == null ? "Ended" : end.name(), owed);
+            case ended, planned -> withDebts(end == null ? "Ended" : end.name(), owed);
             case deleted ->
                 withDebts(root.getDeleteReason() == null ? "Deleted" : "Deleted: " + root.getDeleteReason(), owed);
         };
@@ -246,13 +272,26 @@ public final class RunList {
     }
 
     private Map<String, Map<String, String>> startValues(Collection<String> ids) {
-        Map<String, Map<String, String>> values = new HashMap<>();
         // start values carry the id of the process instance as their activity instance id
+        Map<String, Map<String, String>> values = firstValues("ACT_INST_ID_", ids);
+        // a timer gives none, so they are inputs of the first task
+        List<String> others = ids.stream()
+                .filter(id -> values.getOrDefault(id, Map.of()).size() < 2)
+                .toList();
+        if (!others.isEmpty()) {
+            values.putAll(firstValues("PROC_INST_ID_", others));
+        }
+        return values;
+    }
+
+    private Map<String, Map<String, String>> firstValues(String column, Collection<String> ids) {
+        Map<String, Map<String, String>> values = new HashMap<>();
         jdbc.sql(
                         """
                         select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL
-                        where ACT_INST_ID_ in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
-                        order by TIME_, SEQUENCE_COUNTER_""")
+                        where %s in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
+                        order by TIME_, SEQUENCE_COUNTER_"""
+                                .formatted(column))
                 .param("ids", ids)
                 .query(row -> {
                     values.computeIfAbsent(row.getString(1), id -> new HashMap<>())

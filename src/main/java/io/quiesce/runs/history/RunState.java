@@ -1,8 +1,9 @@
 package io.quiesce.runs.history;
 
-/** Whether a run goes on, reached an end of its diagram, or was deleted from outside. */
+/** Whether a run goes on, reached an end of its diagram, was deleted from outside, or was plan-only and has its answer. */
 public enum RunState {
     running,
     ended,
-    deleted
+    deleted,
+    planned
 }

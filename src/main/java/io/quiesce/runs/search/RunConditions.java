@@ -1,5 +1,6 @@
 package io.quiesce.runs.search;
 
+import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.evidence.CommandQuery;
 import io.quiesce.runs.evidence.Evidence;
@@ -10,7 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Translates the filters of a search into SQL. Words and nodes are left to {@link RunsByWord}. */
 final class RunConditions {
@@ -29,6 +32,9 @@ final class RunConditions {
             """
             p.END_ACT_ID_ = ?
                 and exists (select 1 from ACT_HI_ACTINST a where a.PROC_INST_ID_ = p.ID_ and a.ACT_ID_ = ?)""";
+
+    private static final String READ_ONLY = "(select root_id from read_only_run%s)";
+    private static final String PLANNED = READ_ONLY.formatted(" where kind = 'PLAN_ONLY' and answer is not null");
 
     private final List<String> conditions = new ArrayList<>(List.of("p.SUPER_PROCESS_INSTANCE_ID_ is null"));
     private final List<Object> parameters = new ArrayList<>();
@@ -50,10 +56,14 @@ final class RunConditions {
             byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
             add(PERSON_TOOK_PART, person, person, word);
         }
+
         if (CommandQuery.isChangesOnly(query.value("changed"))) {
             add(CHANGED_SOMETHING, query.value("node"), query.value("node"));
         }
+
+        addKind(query.value("kind"));
         addOutcome(query.value("outcome"), startable);
+
         query.state().ifPresent(state -> add(inState(state)));
         // the engine stores times as the server's local time, without a zone
         query.from().ifPresent(from -> add("p.START_TIME_ >= ?", Timestamp.from(from)));
@@ -73,12 +83,30 @@ final class RunConditions {
         parameters.addAll(List.of(values));
     }
 
+    private void addKind(String kind) {
+        switch (kind) {
+            case "maintenance" -> add("p.ID_ not in " + READ_ONLY.formatted(""));
+            case "plan-only" -> add("p.ID_ in " + READ_ONLY.formatted(" where kind = 'PLAN_ONLY'"));
+            case "routine" -> add("p.ID_ in " + READ_ONLY.formatted(" where routine"));
+            case "all" -> {}
+            default -> add("p.ID_ not in " + READ_ONLY.formatted(" where routine"));
+        }
+    }
+
     private void addOutcome(String end, StartableRunbooks startable) {
-        if (end.equals(UndrawnAbort.OUTCOME)) {
+        Optional<Answer> answer = Stream.of(Answer.values())
+                .filter(each -> each.outcome().equals(end))
+                .findFirst();
+        if (answer.isPresent()) {
+            add(
+                    "p.ID_ in " + READ_ONLY.formatted(" where kind = 'PLAN_ONLY' and answer = ?"),
+                    answer.get().name());
+        } else if (end.equals(UndrawnAbort.OUTCOME)) {
             add("exists (select 1 from aborted_run a where a.root_id = p.ID_)");
         } else if (!end.isEmpty()) {
             Set<String> interruptions = startable.interruptions(end);
             String alternatives = (" or " + ENDED_IN_INTERRUPTION).repeat(interruptions.size());
+            add("p.ID_ not in " + PLANNED);
             add("p.DELETE_REASON_ is null and (p.END_ACT_ID_ = ?" + alternatives + ")", end);
             interruptions.forEach(interruption -> parameters.addAll(List.of(interruption, end)));
         }
@@ -88,9 +116,12 @@ final class RunConditions {
         return switch (state) {
             case running -> "p.END_TIME_ is null";
             case ended ->
-                "p.END_TIME_ is not null and p.DELETE_REASON_ is null and p.STATE_ <> 'EXTERNALLY_TERMINATED'";
+                "p.END_TIME_ is not null and p.DELETE_REASON_ is null and p.STATE_ <> 'EXTERNALLY_TERMINATED'"
+                        + " and p.ID_ not in " + PLANNED;
             case deleted ->
-                "p.END_TIME_ is not null and (p.DELETE_REASON_ is not null or p.STATE_ = 'EXTERNALLY_TERMINATED')";
+                "p.END_TIME_ is not null and (p.DELETE_REASON_ is not null or p.STATE_ = 'EXTERNALLY_TERMINATED')"
+                        + " and p.ID_ not in " + PLANNED;
+            case planned -> "p.END_TIME_ is not null and p.ID_ in " + PLANNED;
         };
     }
 }

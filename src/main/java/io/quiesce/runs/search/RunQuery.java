@@ -29,7 +29,8 @@ import org.springframework.web.util.UriComponentsBuilder;
  * @param page the page number, starting at 1
  * @param given the request parameters. {@code node}: one that the run is about or has sent anything to. {@code person}:
  *     who started, aborted or deleted the run, decided anything in it or gave its cluster back. {@code outcome}: the id
- *     of the end event that the run reached. {@code changed}: {@code yes} for runs that sent a change
+ *     of the end event that the run reached. {@code changed}: {@code yes} for runs that sent a change. {@code kind}: one of
+ *     {@link #KINDS}; without it, routine runs are left out
  */
 public record RunQuery(
         int version,
@@ -41,8 +42,12 @@ public record RunQuery(
         Map<String, String> given) {
 
     private static final Set<String> KNOWN = Set.of(
-            "text", "cluster", "node", "runbook", "version", "person", "outcome", "changed", "state", "from", "to",
-            "sort", "page");
+            "text", "cluster", "node", "runbook", "version", "person", "outcome", "changed", "state", "kind", "from",
+            "to", "sort", "page");
+
+    /** Runs that held the cluster lock, plan-only runs, status runs and scheduled plan-only runs, or all. */
+    static final List<String> KINDS = List.of("maintenance", "plan-only", "routine", "all");
+
     private static final String NEWEST_FIRST = "-started";
     private static final int MAX_LENGTH = 200;
     private static final int MAX_WORDS = 8;
@@ -77,6 +82,9 @@ public record RunQuery(
         int words = Words.searchPrefixes(given.getOrDefault("text", "")).size();
         if (words > MAX_WORDS) {
             throw RunRefused.wrong(RunSentences.tooLong("text", words, "words", MAX_WORDS));
+        }
+        if (!KINDS.contains(given.getOrDefault("kind", "all"))) {
+            throw RunRefused.unexpected("kind", given.getOrDefault("kind", ""), "one of " + String.join(", ", KINDS));
         }
         return new RunQuery(
                 number(given, "version", 0),
@@ -140,7 +148,7 @@ public record RunQuery(
                 return state;
             }
         }
-        throw RunRefused.unexpected("state", word, "running, ended or deleted");
+        throw RunRefused.unexpected("state", word, "running, ended, deleted or planned");
     }
 
     private static Order parseOrder(String sort) {

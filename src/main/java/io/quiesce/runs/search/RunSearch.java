@@ -46,7 +46,8 @@ public final class RunSearch {
                             order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as alike
                     from ACT_HI_PROCINST p
                     where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                        and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
+                        and p.ID_ not in (select root_id from read_only_run)
+                          and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
                 where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
             where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
             order by idle, place"""
@@ -116,12 +117,13 @@ public final class RunSearch {
                 : byWord.having(words, ids(query, conditions, "")).limit(atMost).toList();
     }
 
-    /** Returns the ids of the most recently ended runs, the latest first. */
+    /** Returns the ids of the most recently ended runs, the latest first. Routine runs are left out. */
     public List<String> recentlyEndedIds(int atMost) {
         return jdbc.sql(
                         """
                         select p.ID_ from ACT_HI_PROCINST p
                         where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
+                          and p.ID_ not in (select root_id from read_only_run where routine)
                         order by p.END_TIME_ desc, p.ID_ fetch first %s rows only"""
                                 .formatted(atMost))
                 .query(String.class)
@@ -129,7 +131,7 @@ public final class RunSearch {
     }
 
     /**
-     * Maps each cluster to its ended runs, the latest first. Runs are alike if they have the same runbook, place and
+     * Maps each cluster to the ended runs that held its lock, the latest first. Runs are alike if they have the same runbook, place and
      * end. A run is idle if its plan was not approved and it only read.
      *
      * <p>The list begins with {@code recent} runs. Among the latest 21, idle runs come last. A run without a plan does

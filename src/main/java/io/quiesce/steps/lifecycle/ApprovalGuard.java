@@ -11,20 +11,24 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.Plans;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.power.Power;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.transcript.Decisions;
 import java.beans.Introspector;
 import org.springframework.stereotype.Component;
 
 /**
  * Stands between every step and the hosts. In a runbook that has an approval, no change passes before it. After it, no
- * command of the diagram passes that the plan does not list. Thread-safe.
+ * command of the diagram passes that the plan does not list. In a read-only run no change passes at all. Thread-safe.
  */
 @Component
 final class ApprovalGuard implements ActGuard {
@@ -33,19 +37,30 @@ final class ApprovalGuard implements ActGuard {
     private final AnyPlan listed;
     private final DeployedDiagram diagrams;
     private final Decisions decisions;
+    private final ReadOnlyRuns readOnlyRuns;
+    private final ReadOnlyEnds readOnlyEnds;
 
-    ApprovalGuard(Plans plans, AnyPlan listed, DeployedDiagram diagrams, Decisions decisions) {
+    ApprovalGuard(
+            Plans plans,
+            AnyPlan listed,
+            DeployedDiagram diagrams,
+            Decisions decisions,
+            ReadOnlyRuns readOnlyRuns,
+            ReadOnlyEnds readOnlyEnds) {
         this.plans = plans;
         this.listed = listed;
         this.diagrams = diagrams;
         this.decisions = decisions;
+        this.readOnlyRuns = readOnlyRuns;
+        this.readOnlyEnds = readOnlyEnds;
     }
 
     /** The runner throws {@link StepRefused} instead of sending a command that may not pass. */
     @Override
     public CommandRunner guarded(StepContext context, Step step) {
         // a clean-up removes only what the run itself has made, and must work whatever has become of the plan
-        return step instanceof CleanUpRun || step instanceof CleanUpDeletedRun
+        boolean isCleanUp = step instanceof CleanUpRun || step instanceof CleanUpDeletedRun;
+        return isCleanUp && !readOnlyRuns.contains(context.runId())
                 ? context.runner()
                 : new Guarded(context, Introspector.decapitalize(step.getClass().getSimpleName()));
     }
@@ -87,6 +102,9 @@ final class ApprovalGuard implements ActGuard {
         }
 
         private synchronized void checkChange() {
+            if (!mayChange) {
+                readOnlyRuns.of(context.runId()).ifPresent(this::refuseChange);
+            }
             if (!mayChange && awaitsApproval(context.runId())) {
                 throw ApprovedPlan.refusal(
                         PLAN_NOT_APPROVED,
@@ -97,6 +115,13 @@ final class ApprovalGuard implements ActGuard {
                 listed.require(context, bean);
             }
             mayChange = true;
+        }
+
+        private void refuseChange(ReadOnlyRun run) {
+            String why = "The step %s would change a host, but this run is read-only. The change was not sent."
+                    .formatted(context.step());
+            readOnlyEnds.stop(run, why);
+            throw ApprovedPlan.refusal(StepFailureReason.READ_ONLY_RUN, why);
         }
 
         private synchronized void checkRead() {

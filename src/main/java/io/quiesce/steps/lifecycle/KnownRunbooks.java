@@ -3,6 +3,7 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.steps.support.LeaveOut;
@@ -64,7 +65,7 @@ public final class KnownRunbooks implements Originals {
 
     private static RunbookStartVariables start(Map<String, StartSetting> settings) {
         Set<String> required = new TreeSet<>(StartVariables.ALWAYS);
-        Set<String> optional = new TreeSet<>();
+        Set<String> optional = new TreeSet<>(Set.of(ReadOnlyStarts.PLAN_ONLY));
         settings.forEach((name, setting) -> (setting.defaultValue() == null ? required : optional).add(name));
         return new RunbookStartVariables(required, optional);
     }
@@ -73,6 +74,7 @@ public final class KnownRunbooks implements Originals {
     Map<String, @Nullable Object> furtherFields(
             String runbook, Map<String, @Nullable Object> given, Set<String> formFields) {
         Set<String> known = new TreeSet<>(StartVariables.ALWAYS);
+        known.add(ReadOnlyStarts.PLAN_ONLY);
         settingsOf(runbook).ifPresent(its -> known.addAll(its.keySet()));
         Map<String, @Nullable Object> further = new TreeMap<>(given);
         further.keySet().removeIf(name -> !formFields.contains(name) || known.contains(name));

@@ -10,6 +10,7 @@ import io.quiesce.execution.api.RunbookMessage;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import java.util.List;
@@ -52,14 +53,20 @@ final class NotifyPeople implements Step {
 
     private final RunValues values;
     private final Messenger messenger;
+    private final ReadOnlyRuns readOnly;
 
-    NotifyPeople(RunValues values, Messenger messenger) {
+    NotifyPeople(RunValues values, Messenger messenger, ReadOnlyRuns readOnly) {
         this.values = values;
         this.messenger = messenger;
+        this.readOnly = readOnly;
     }
 
     @Override
     public Outcome run(StepContext context) {
+        if (readOnly.contains(context.runId())) {
+            context.note("Nobody was notified, because this run is read-only.");
+            return Outcome.done();
+        }
         RunScope scope = RunScope.of(context);
         Lease lease = scope.lease();
         List<String> groups = List.of(context.input("groups").strip().split(" *, *"));

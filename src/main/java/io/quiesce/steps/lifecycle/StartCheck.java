@@ -2,6 +2,7 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.support.LeaveOut;
@@ -28,8 +29,14 @@ final class StartCheck {
         this.inventory = inventory;
     }
 
-    /** @param furtherFields the values of the fields that an editor added to the start form */
-    record CheckedStart(StartVariables variables, Map<String, @Nullable Object> furtherFields) {}
+    /**
+     * @param furtherFields the values of the fields that an editor added to the start form
+     * @param readOnly empty if the run needs the cluster lock
+     */
+    record CheckedStart(
+            StartVariables variables,
+            Map<String, @Nullable Object> furtherFields,
+            Optional<ReadOnlyRun.Kind> readOnly) {}
 
     /** @throws StartRefused if the run may not start with these variables */
     CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> given) {
@@ -39,11 +46,25 @@ final class StartCheck {
         Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
         builtIn.keySet().removeAll(further.keySet());
         StartVariables start = runbooks.checkStart(runbook, builtIn);
-        Optional<String> refusal = refusal(runbook, start, conditions);
+        Optional<String> refusal = refusal(runbook, start, conditions).or(() -> missingPlan(definition, start));
         if (refusal.isPresent()) {
             throw new StartRefused(refusal.get(), definition, start.cluster());
         }
-        return new CheckedStart(start, further);
+        return new CheckedStart(start, further, readOnlyKind(runbook, start));
+    }
+
+    private Optional<String> missingPlan(ProcessDefinition runbook, StartVariables start) {
+        return start.planOnly() && !deployed.hasPlan(runbook)
+                ? Optional.of("The variable 'planOnly' is true, but the runbook '%s' has no plan to approve."
+                        .formatted(runbook.getKey()))
+                : Optional.empty();
+    }
+
+    private Optional<ReadOnlyRun.Kind> readOnlyKind(String runbook, StartVariables start) {
+        if (runbook.equals(inventory.require(start.cluster()).stack().statusRunbook())) {
+            return Optional.of(ReadOnlyRun.Kind.STATUS);
+        }
+        return start.planOnly() ? Optional.of(ReadOnlyRun.Kind.PLAN_ONLY) : Optional.empty();
     }
 
     private Optional<String> refusal(String runbook, StartVariables start, StartConditions conditions) {

@@ -1,5 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
+import static io.quiesce.runbooks.readonly.ReadOnlyStarts.PLAN_ONLY;
+
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StartSetting;
@@ -15,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the cluster's name
  * @param reason the reason for the run
+ * @param planOnly whether the run ends at its approval
  * @param settings the other variables of the runbook, with their defaults filled in
  */
-record StartVariables(String cluster, String reason, Map<String, String> settings) {
+record StartVariables(String cluster, String reason, boolean planOnly, Map<String, String> settings) {
 
     static final int MAX_REASON = 2000;
     static final Set<String> ALWAYS = Set.of("cluster", "reason");
@@ -32,6 +35,7 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         TreeSet<String> unknown = new TreeSet<>(given.keySet());
         unknown.removeAll(known.keySet());
         unknown.removeAll(ALWAYS);
+        unknown.remove(PLAN_ONLY);
         if (!unknown.isEmpty()) {
             throw new StartRefused("The runbook '%s' does not know the variable '%s'; it takes cluster, reason, %s."
                     .formatted(runbook, unknown.first(), String.join(", ", new TreeSet<>(known.keySet()))));
@@ -46,7 +50,9 @@ record StartVariables(String cluster, String reason, Map<String, String> setting
         known.forEach((name, setting) -> settings.put(name, checkedValue(name, setting, given)));
         // drop the optional variables that stayed empty
         settings.values().removeIf(String::isEmpty);
-        return new StartVariables(cluster, reason, Map.copyOf(settings));
+        boolean planOnly = checkedValue(PLAN_ONLY, StartSetting.choice(PLAN_ONLY, "true", "false", "false"), given)
+                .equals("true");
+        return new StartVariables(cluster, reason, planOnly, Map.copyOf(settings));
     }
 
     Optional<String> node() {

@@ -1,22 +1,29 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.LeaseHeld;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StartRefused;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -28,7 +35,7 @@ import org.springframework.stereotype.Component;
         text = "Validates the start variables and takes the cluster lock. The start is refused if a "
                 + "variable is wrong or another run holds the lock. It must be the first task of a "
                 + "runbook, and is the only step that is not asynchronous. The runbook decides which "
-                + "variables there are.",
+                + "variables there are. A plan-only run and a status run take no lock.",
         inputs = {
             @Described.Input(
                     name = "cluster",
@@ -44,6 +51,14 @@ import org.springframework.stereotype.Component;
                     kind = InputKind.TEXT,
                     required = true,
                     variable = true),
+            @Described.Input(
+                    name = "planOnly",
+                    label = "Plan only",
+                    text = "Whether the run ends at its approval, with its plan and without a change.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    defaultValue = "false",
+                    choices = {"true", "false"}),
             @Described.Input(
                     name = "drainLimit",
                     label = "Drain limit",
@@ -90,6 +105,7 @@ import org.springframework.stereotype.Component;
         },
         sets = {
             @Described.Sets(name = "drainLimit", text = "the limit as given, or its default"),
+            @Described.Sets(name = "planOnly", text = "as given, or its default"),
             @Described.Sets(name = "node", text = "the node as given"),
             @Described.Sets(name = LeaveOut.SETTING, text = "the names as given"),
             @Described.Sets(name = "powerOffBackend", text = "as given, or its default"),
@@ -106,6 +122,7 @@ final class TakeLease implements JavaDelegate {
     private final Transcript transcript;
     private final ObjectProvider<IdentityService> identity;
     private final Clock clock;
+    private final ReadOnlyRuns readOnlyRuns;
 
     TakeLease(
             StartCheck check,
@@ -113,13 +130,15 @@ final class TakeLease implements JavaDelegate {
             RunValues values,
             Transcript transcript,
             ObjectProvider<IdentityService> identity,
-            Clock clock) {
+            Clock clock,
+            ReadOnlyRuns readOnlyRuns) {
         this.check = check;
         this.leases = leases;
         this.values = values;
         this.transcript = transcript;
         this.identity = identity;
         this.clock = clock;
+        this.readOnlyRuns = readOnlyRuns;
     }
 
     @Override
@@ -131,24 +150,52 @@ final class TakeLease implements JavaDelegate {
             return;
         }
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
-        StartCheck.CheckedStart start = check.check(definition, execution.getVariables());
-        take(execution, definition, start.variables());
+        StartCheck.CheckedStart start = check.check(definition, given(execution));
+        take(execution, definition, start.variables(), start.readOnly());
         values.keepStart(runId, start.furtherFields());
     }
 
-    private void take(DelegateExecution execution, ProcessDefinition runbook, StartVariables start) {
+    /** The inputs of the task override the start variables. An empty one is absent, since a template writes them all. */
+    private static Map<String, @Nullable Object> given(DelegateExecution task) {
+        Map<String, @Nullable Object> given =
+                new TreeMap<>(task.getProcessInstance().getVariables());
+        task.getVariables().forEach((name, value) -> {
+            if (value != null) {
+                given.put(name, value);
+            }
+        });
+        return given;
+    }
+
+    private void take(
+            DelegateExecution execution,
+            ProcessDefinition runbook,
+            StartVariables start,
+            Optional<ReadOnlyRun.Kind> readOnly) {
         String runId = execution.getProcessInstanceId();
         String cluster = start.cluster();
-        try {
-            leases.take(new Lease(
-                    cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock)));
-        } catch (LeaseHeld held) {
-            throw new StartRefused(String.valueOf(held.getMessage()), runbook, cluster);
-        }
+        Lease lease = new Lease(
+                cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
+        readOnly.ifPresentOrElse(
+                kind -> readOnlyRuns.begin(lease, kind, isRoutine(lease, kind)), () -> lock(lease, runbook));
         transcript.indexStart(runId, start.node(), start.reason());
         execution.setProcessBusinessKey(
                 start.node().map(node -> cluster + "/" + node).orElse(cluster));
-        start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));
+        DelegateExecution process = execution.getProcessInstance();
+        start.settings().forEach((name, value) -> process.setVariable(name, typed(value)));
+        process.setVariable("planOnly", start.planOnly());
+    }
+
+    private void lock(Lease lease, ProcessDefinition runbook) {
+        try {
+            leases.take(lease);
+        } catch (LeaseHeld held) {
+            throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
+        }
+    }
+
+    private static boolean isRoutine(Lease lease, ReadOnlyRun.Kind kind) {
+        return kind == ReadOnlyRun.Kind.STATUS || Starter.isAutomatic(lease.person());
     }
 
     private static Object typed(String value) {

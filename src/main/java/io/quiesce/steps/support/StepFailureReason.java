@@ -6,6 +6,8 @@ import io.quiesce.execution.api.FailureReason;
 public enum StepFailureReason implements FailureReason {
     /** The run has no plan, or nobody has approved it. */
     PLAN_NOT_APPROVED,
+    /** The run is plan-only or a status run, so it can send no change. */
+    READ_ONLY_RUN,
     /** The stored plan or its fingerprint is not the approved one. */
     PLAN_ALTERED,
     /** The plan is not for the cluster that the run has locked. */

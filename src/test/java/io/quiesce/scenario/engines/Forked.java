@@ -98,8 +98,10 @@ public final class Forked implements AutoCloseable {
         line.addAll(arguments);
         try {
             Path output = Files.createTempFile(directory, name + "-", ".log");
-            Process process = new ProcessBuilder(line)
-                    .directory(directory.toFile())
+            ProcessBuilder builder = new ProcessBuilder(line);
+            // as in config/application.properties, which a forked engine does not see
+            builder.environment().put("QUIESCE_SCHEDULE_ENABLED", "false");
+            Process process = builder.directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();

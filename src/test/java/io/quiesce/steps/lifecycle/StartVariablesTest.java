@@ -34,7 +34,7 @@ class StartVariablesTest {
 
         assertThat(start)
                 .isEqualTo(new StartVariables(
-                        "c1", "power work", Map.of("drainLimit", "PT30M", "powerOffBackend", "false")));
+                        "c1", "power work", false, Map.of("drainLimit", "PT30M", "powerOffBackend", "false")));
     }
 
     @Test
@@ -71,7 +71,7 @@ class StartVariablesTest {
         assertThat(runbooks.checkStart("plain-restart", given).settings()).isEqualTo(Map.of("drainLimit", "PT30M"));
         assertThat(runbooks.startOf("plain-restart"))
                 .contains(new RunbookStartVariables(
-                        Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node")));
+                        Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "node")));
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class StartVariablesTest {
         assertThat(RUNBOOKS.starts())
                 .containsEntry(
                         "open-vstorage-restart",
-                        new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("drainLimit")));
+                        new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit")));
         assertThat(RUNBOOKS.starts().entrySet())
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)

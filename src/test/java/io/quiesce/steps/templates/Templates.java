@@ -17,7 +17,11 @@ final class Templates {
     static final StepCatalogue STEPS = StepCatalogue.in("io.quiesce.**.steps");
 
     static final List<Template> ALL = Stream.of(
-                    steps(), PhaseTemplate.ALL, StackPhaseTemplate.ALL, QuestionTemplates.ALL)
+                    steps(),
+                    List.of(new TimerLockTemplate(STEPS.find("takeLease").orElseThrow())),
+                    PhaseTemplate.ALL,
+                    StackPhaseTemplate.ALL,
+                    QuestionTemplates.ALL)
             .<Template>flatMap(List::stream)
             .sorted(Comparator.comparing(Template::category).thenComparing(Template::name))
             .toList();

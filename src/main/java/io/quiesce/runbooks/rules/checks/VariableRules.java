@@ -82,7 +82,9 @@ public final class VariableRules {
                         use.rule(),
                         use.element(),
                         "The step needs '%s', and nothing gives it.".formatted(use.variable()),
-                        "Give it as an input parameter, or hand the variable over.")
+                        ProcessRules.isTakeLease(use.element())
+                                ? "Add the field to the start form. After a timer, apply the template 'Lock cluster for a timer'."
+                                : "Give it as an input parameter, or hand the variable over.")
                 : diagram.violation(
                         use.rule(),
                         use.element(),

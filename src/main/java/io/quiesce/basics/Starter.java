@@ -1,0 +1,17 @@
+package io.quiesce.basics;
+
+/** The names that are recorded where no person started a run. No login can have a space. */
+public final class Starter {
+
+    /** A timer start event of a diagram. */
+    public static final String TIMER = "a timer";
+
+    /** A schedule in the inventory. */
+    public static final String SCHEDULE = "the schedule";
+
+    private Starter() {}
+
+    public static boolean isAutomatic(String name) {
+        return name.equals(TIMER) || name.equals(SCHEDULE);
+    }
+}

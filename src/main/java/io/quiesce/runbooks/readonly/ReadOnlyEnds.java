@@ -1,0 +1,180 @@
+package io.quiesce.runbooks.readonly;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.basics.Json;
+import io.quiesce.execution.Work;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Step;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Question;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.camunda.bpm.engine.RuntimeService;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * Decides when a read-only run is over, and with which answer. Such a run asks nobody, so it is stopped at its first
+ * user task, at an incident, at a change and after a timeout. Thread-safe.
+ */
+@Component
+public final class ReadOnlyEnds {
+
+    private final ReadOnlyRuns runs;
+    private final Leases leases;
+    private final Plans plans;
+    private final Transcript transcript;
+    private final ReadOnlySettings settings;
+    private final ObjectProvider<Work> work;
+    private final ObjectProvider<RuntimeService> runtime;
+    private final ObjectProvider<ReadOnlyRunOver> listeners;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    ReadOnlyEnds(
+            ReadOnlyRuns runs,
+            Leases leases,
+            Plans plans,
+            Transcript transcript,
+            ReadOnlySettings settings,
+            ObjectProvider<Work> work,
+            ObjectProvider<RuntimeService> runtime,
+            ObjectProvider<ReadOnlyRunOver> listeners,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.runs = runs;
+        this.leases = leases;
+        this.plans = plans;
+        this.transcript = transcript;
+        this.settings = settings;
+        this.work = work;
+        this.runtime = runtime;
+        this.listeners = listeners;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /** Stops the run if it is read-only, and returns whether it is. The caller then creates no task. */
+    public boolean stopsAt(String runId, DelegateExecution task, Question question) {
+        Optional<ReadOnlyRun> run = runs.of(runId);
+        if (run.isEmpty()) {
+            return false;
+        }
+        Optional<StoredPlan> plan = plans.of(runId);
+        if (run.get().kind() == ReadOnlyRun.Kind.PLAN_ONLY && question == Question.APPROVE_PLAN && plan.isPresent()) {
+            keepAnswer(runId, plan.get().findings());
+            queueEnd(run.get());
+        } else {
+            stop(run.get(), whyAsked(task, question));
+        }
+        return true;
+    }
+
+    private static String whyAsked(DelegateExecution task, Question question) {
+        Object failure = question == Question.RESOLVE_FAILURE ? task.getVariable("failure") : null;
+        return failure == null
+                ? "The run came to the question '%s', and it asks nobody."
+                        .formatted(
+                                Objects.requireNonNullElse(task.getCurrentActivityName(), task.getCurrentActivityId()))
+                : Json.read("a failure", failure.toString(), Failure.class).summary();
+    }
+
+    /** Ends the run soon, with the answer <i>unknown</i> unless it has one already. */
+    public void stop(ReadOnlyRun run, String why) {
+        keepUnknown(run.id(), why);
+        queueEnd(run);
+    }
+
+    private void queueEnd(ReadOnlyRun run) {
+        work.getObject()
+                .beginBeside(
+                        run.id(),
+                        run.lease().runbook(),
+                        Step.beanOf(EndReadOnlyRun.class),
+                        run.lease().person());
+    }
+
+    /**
+     * Gives its answer to a plan-only run that has reached an end event instead of its approval. A diagram may do that
+     * with a blocked plan. Does nothing for other runs.
+     */
+    public void reachedAnEnd(DelegateExecution process) {
+        String runId = process.getProcessInstanceId();
+        if (runs.of(runId)
+                .filter(run -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY)
+                .isEmpty()) {
+            return;
+        }
+        List<Finding> findings = plans.of(runId).map(StoredPlan::findings).orElse(List.of());
+        if (Answer.of(findings) == Answer.BLOCKED) {
+            keepAnswer(runId, findings);
+        } else {
+            keepUnknown(runId, "The run ended at %s, before its approval.".formatted(process.getVariable("outcome")));
+        }
+        runs.of(runId).map(ReadOnlyRun::answer).ifPresent(answer -> process.setVariable("outcome", answer.outcome()));
+    }
+
+    private void keepAnswer(String runId, List<Finding> findings) {
+        Answer answer = Answer.of(findings);
+        runs.keepAnswer(
+                runId,
+                answer,
+                answer == Answer.READY
+                        ? ""
+                        : Finding.sentences(findings.stream().sorted().toList(), 1));
+    }
+
+    private void keepUnknown(String runId, String why) {
+        if (runs.keepAnswer(runId, Answer.UNKNOWN, why)) {
+            transcript.note(runId, why);
+        }
+    }
+
+    /** Records the end of a run, and tells the listeners. Does nothing unless the run is read-only. */
+    public void ended(String runId) {
+        if (runs.keepEnd(runId)) {
+            runs.of(runId).ifPresent(run -> listeners.forEach(listener -> listener.over(run)));
+        }
+    }
+
+    /** Stops the runs that are stuck or overdue, and records the end of those that have disappeared. */
+    public void endWhatHangs() {
+        for (ReadOnlyRun run : runs.active()) {
+            if (leases.runExists(run.id())) {
+                incident(run).or(() -> timeout(run)).ifPresent(why -> stop(run, why));
+            } else {
+                transaction.executeWithoutResult(status -> ended(run.id()));
+            }
+        }
+    }
+
+    /** The engine copies the incident of a phase to the run, without its message. */
+    private Optional<String> incident(ReadOnlyRun run) {
+        RuntimeService engine = runtime.getObject();
+        return engine.createIncidentQuery().processInstanceId(run.id()).list().stream()
+                .findFirst()
+                .map(copy -> engine.createIncidentQuery()
+                        .incidentId(Objects.requireNonNullElse(copy.getRootCauseIncidentId(), copy.getId()))
+                        .singleResult())
+                .map(cause -> "The step %s is stuck: %s".formatted(cause.getActivityId(), cause.getIncidentMessage()));
+    }
+
+    private Optional<String> timeout(ReadOnlyRun run) {
+        Duration limit = run.kind() == ReadOnlyRun.Kind.STATUS ? settings.statusTimeout() : settings.planTimeout();
+        return clock.instant().isAfter(run.lease().takenAt().plus(limit))
+                ? Optional.of("The run timed out after %s.".formatted(Durations.text(limit)))
+                : Optional.empty();
+    }
+}

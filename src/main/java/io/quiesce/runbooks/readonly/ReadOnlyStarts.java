@@ -1,0 +1,56 @@
+package io.quiesce.runbooks.readonly;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.runbooks.questions.Respondent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Starts read-only runs from Java, in the caller's transaction. The caller checks the person's rights. A {@link
+ * ReadOnlyRunOver} learns of the end, and {@code Plans} and {@code PlanViews} have the plan under the run's id.
+ */
+@Component
+public final class ReadOnlyStarts {
+
+    /** The start variable that makes a run plan-only. */
+    public static final String PLAN_ONLY = "planOnly";
+
+    private static final List<String> OPERATOR = List.of("operator");
+
+    private final ObjectProvider<RuntimeService> runtime;
+    private final ObjectProvider<IdentityService> identity;
+
+    ReadOnlyStarts(ObjectProvider<RuntimeService> runtime, ObjectProvider<IdentityService> identity) {
+        this.runtime = runtime;
+        this.identity = identity;
+    }
+
+    /**
+     * Starts a plan-only run, and returns its id.
+     *
+     * @param variables the start variables, with cluster and reason
+     * @throws RuntimeException with a {@code Refusal} among its causes, if the start is refused
+     */
+    public String planOnly(String runbook, Map<String, ?> variables, String person) {
+        Map<String, Object> all = new HashMap<>(variables);
+        all.put(PLAN_ONLY, true);
+        return start(runbook, all, person);
+    }
+
+    /** Like {@link #planOnly}, for the status runbook of the cluster's stack. */
+    public String status(Cluster cluster, String reason, String person) {
+        return start(cluster.stack().statusRunbook(), Map.of("cluster", cluster.name(), "reason", reason), person);
+    }
+
+    /** The engine records the authenticated name as the starter, and asks for the rights of its groups. */
+    private String start(String runbook, Map<String, Object> variables, String person) {
+        return new Respondent(person, OPERATOR).acts(identity.getObject(), () -> runtime.getObject()
+                .startProcessInstanceByKey(runbook, variables)
+                .getId());
+    }
+}

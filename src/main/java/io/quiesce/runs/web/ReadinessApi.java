@@ -1,0 +1,34 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.plan.Readiness;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.schedule.Readinesses;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Tells programs whether the scheduled runbooks could be approved today. */
+@RestController
+final class ReadinessApi {
+
+    private final Readinesses readinesses;
+    private final Inventory inventory;
+
+    ReadinessApi(Readinesses readinesses, Inventory inventory) {
+        this.readinesses = readinesses;
+        this.inventory = inventory;
+    }
+
+    @GetMapping("/readiness")
+    List<Readiness> list(@RequestParam Optional<String> cluster) {
+        return cluster.map(this::of).orElseGet(readinesses::all);
+    }
+
+    private List<Readiness> of(String cluster) {
+        inventory.cluster(cluster).orElseThrow(() -> RunRefused.unknown("cluster", cluster));
+        return readinesses.of(cluster);
+    }
+}

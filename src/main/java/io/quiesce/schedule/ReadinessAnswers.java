@@ -1,0 +1,93 @@
+package io.quiesce.schedule;
+
+import io.quiesce.basics.Starter;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.notifications.Alarm;
+import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.ManagementService;
+import org.springframework.stereotype.Component;
+
+/** Turns the ends of scheduled plan-only runs into readiness, and tells people when an answer changes. */
+@Component
+final class ReadinessAnswers implements ReadOnlyRunOver {
+
+    private final Readinesses readinesses;
+    private final Leases leases;
+    private final Inventory inventory;
+    private final Alarm alarm;
+    private final ManagementService jobs;
+    private final Clock clock;
+
+    ReadinessAnswers(
+            Readinesses readinesses,
+            Leases leases,
+            Inventory inventory,
+            Alarm alarm,
+            ManagementService jobs,
+            Clock clock) {
+        this.readinesses = readinesses;
+        this.leases = leases;
+        this.inventory = inventory;
+        this.alarm = alarm;
+        this.jobs = jobs;
+        this.clock = clock;
+    }
+
+    /** A plan that was made during maintenance says nothing about readiness, so it is ignored. */
+    @Override
+    public void over(ReadOnlyRun run) {
+        Answer answer = run.answer();
+        if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY
+                && run.routine()
+                && answer != null
+                && leases.of(run.lease().cluster()).isEmpty()) {
+            keep(Subject.of(run), run.lease().person().equals(Starter.TIMER), answer, run.why(), run.id());
+        }
+    }
+
+    void startFailed(Subject subject, String why) {
+        keep(subject, false, Answer.UNKNOWN, why, "");
+    }
+
+    private void keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId) {
+        Optional<Answer> before = readinesses.keep(subject, byTimer, answer, reason, runId, clock.instant());
+        // a first answer is news only if it is bad
+        if (answer != before.orElse(Answer.READY)) {
+            String about = subject.node().isEmpty() ? subject.runbook() : subject.runbook() + " for " + subject.node();
+            String was = before.map(earlier -> "Before, it was: %s. ".formatted(earlier.label()))
+                    .orElse("");
+            alarm.inform(
+                    UUID.randomUUID().toString(),
+                    runId,
+                    subject.cluster(),
+                    "Readiness of %s: %s".formatted(about, answer.label()),
+                    (reason + " " + was).strip());
+        }
+    }
+
+    /** Removes the answers that no schedule and no timer will renew. */
+    void removeOrphans() {
+        Set<Subject> scheduled = inventory.clusters().stream()
+                .flatMap(cluster -> cluster.schedule().readiness().stream().map(entry -> Subject.of(cluster, entry)))
+                .collect(Collectors.toSet());
+        readinesses.subjects(false).stream()
+                .filter(subject -> !scheduled.contains(subject))
+                .forEach(readinesses::remove);
+        readinesses.subjects(true).stream()
+                .filter(subject -> !scheduled.contains(subject) && !hasStartTimer(subject.runbook()))
+                .forEach(readinesses::remove);
+    }
+
+    private boolean hasStartTimer(String runbook) {
+        return jobs.createJobQuery().timers().processDefinitionKey(runbook).list().stream()
+                .anyMatch(timer -> timer.getProcessInstanceId() == null);
+    }
+}
