@@ -29,6 +29,8 @@ MAPPED = (
     "awk cat chmod chown cmp cp cut dd diff du egrep fgrep file find gawk grep gzip head ln ls mawk md5sum mkdir mktemp mv od readlink realpath "
     "rm rmdir sed sha1sum sha256sum sort stat tac tail tar tee touch truncate uniq wc zcat"
 ).split()
+# The machine's own programs behind a script that checks their arguments.
+WRAPPED = ["env", "date"]
 # Never the machine's own, whatever PATH is appended.
 DANGEROUS = (
     "shutdown reboot halt poweroff init telinit runlevel systemctl service initctl start stop restart reload mount umount fusermount fusermount3 "

@@ -16,6 +16,7 @@ CLUSTER_DIR = os.environ.get("LAB_CLUSTER_DIR", "") or os.path.dirname(NODE_DIR)
 NODE = os.environ.get("LAB_NODE", "") or os.path.basename(NODE_DIR)
 ROOT = os.path.join(NODE_DIR, "root")
 STATE = os.path.join(CLUSTER_DIR, "state")
+DOMAIN = ".lab.example"
 
 # The states of a service.
 RUNNING, WAITING, STOPPED, FAILED = "running", "waiting", "stopped", "failed"
@@ -120,6 +121,11 @@ def definition(node=None):
         if each["name"] == name:
             return each
     return {"name": name, "role": "extra", "era": "A", "init": "upstart", "machineId": ""}
+
+
+def host_name(node=None):
+    """Returns what `hostname` prints on a node."""
+    return (node or NODE) + ("" if fault("full-domain-name", node) is None else DOMAIN)
 
 
 def stack():

@@ -21,7 +21,7 @@ def main(program, arguments):
     if not rest:
         sys.stderr.write("usage: sudo -h | -K | -k | -V\n")
         return 1
-    if "/" in rest[0]:
+    if os.path.dirname(rest[0]) not in ("", os.environ.get("LAB_NODE_DIR", "") + "/bin"):
         sys.stderr.write("sudo: %s: command not found\n" % rest[0])
         return 1
     try:

@@ -140,6 +140,7 @@ public final class LabNode implements ControlledMachine {
                 Map.entry("PATH", directory.resolve("bin").toString()),
                 Map.entry("HOME", home().toString()),
                 Map.entry("PWD", home().toString()),
+                Map.entry("TMPDIR", directory.resolve("root/tmp").toString()),
                 Map.entry("USER", "root"),
                 Map.entry("LOGNAME", "root"),
                 Map.entry("SHELL", "/bin/sh"),

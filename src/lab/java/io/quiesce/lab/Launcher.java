@@ -97,13 +97,17 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    /** Starts a command whose three pipes the caller has already opened. Returns the id for {@link #signal}. */
+    /**
+     * Starts a command whose three pipes the caller has already opened. Returns the id for {@link #signal}.
+     *
+     * @param confined whether the kernel keeps the command from the machine's programs and files
+     */
     long start(
-            List<String> command, Map<String, String> environment, Path directory, List<Path> pipes, Watcher watcher) {
+            List<String> command, boolean confined, Map<String, String> environment, Path directory, List<Path> pipes, Watcher watcher) {
         long id = ids.incrementAndGet();
         watchers.put(id, watcher);
         ObjectNode job = JSON.createObjectNode().put("id", id).put("cwd", directory.toString());
-        job.putPOJO("argv", command).putPOJO("env", environment);
+        job.putPOJO("argv", command).putPOJO("env", environment).put("confined", confined);
         job.put("in", pipes.get(0).toString());
         job.put("out", pipes.get(1).toString());
         job.put("err", pipes.get(2).toString());

@@ -1,6 +1,6 @@
 """Starts the lab's commands and says how each one ended.
 
-One JSON object a line on standard input ({"id", "argv", "env", "cwd", "in", "out", "err"}, {"id", "signal"} or
+One JSON object a line on standard input ({"id", "argv", "env", "cwd", "in", "out", "err", "confined"}, {"id", "signal"} or
 {"pipes": [paths]}), one a line on standard output ({"id", "started"}, {"id", "failed"}, {"id", "exit"},
 {"id", "killed"}). It is a process of its own because the JDK cannot tell "exit 143" from "killed by TERM", puts its
 children into its own process group (a `kill 0` would hit the engine), and closes the pipe of a background child when
@@ -17,10 +17,29 @@ import sys
 DEFAULTS = [signal.SIGPIPE, signal.SIGXFSZ, signal.SIGINT, signal.SIGTERM, signal.SIGHUP]
 running = {}
 ids = {}
+HERE = os.path.dirname(os.path.abspath(__file__))
+confined_thread = None
 
 
 def say(**message):
     os.write(1, (json.dumps(message) + "\n").encode())
+
+
+def spawn_confined(*arguments, **named):
+    """Spawns from one confined thread. Commands can only see each other's environment if they share the confinement."""
+    global confined_thread
+    if confined_thread is None:
+        from concurrent.futures import ThreadPoolExecutor
+
+        sys.dont_write_bytecode = True
+        sys.path.append(HERE)
+        import confinement
+
+        thread = ThreadPoolExecutor(1)
+        if not thread.submit(confinement.confine_this_thread, os.path.dirname(HERE)).result():
+            print("lab: this kernel has no Landlock, so a shell script can reach the programs of this machine", file=sys.stderr)
+        confined_thread = thread
+    return confined_thread.submit(os.posix_spawn, *arguments, **named).result()
 
 
 def start(job):
@@ -31,7 +50,7 @@ def start(job):
         opened.append(os.open(job["out"], os.O_WRONLY))
         opened.append(os.open(job["err"], os.O_WRONLY))
         os.chdir(job["cwd"])
-        pid = os.posix_spawn(
+        pid = (spawn_confined if job["confined"] else os.posix_spawn)(
             job["argv"][0],
             job["argv"],
             job["env"],

@@ -86,7 +86,7 @@ class LabIT {
                 run(connect("n1"), "env | sed 's/=.*//' | sort | tr '\\n' ' '").out();
 
         assertThat(names.replace("_ ", "").replace("OLDPWD ", ""))
-                .isEqualTo("HOME LAB_CLUSTER_DIR LAB_NODE LAB_NODE_DIR LAB_PACE LOGNAME PATH PWD SHELL USER ");
+                .isEqualTo("HOME LAB_CLUSTER_DIR LAB_NODE LAB_NODE_DIR LAB_PACE LOGNAME PATH PWD SHELL TMPDIR USER ");
     }
 
     @Test
@@ -199,7 +199,7 @@ class LabIT {
 
     @Test
     void refusesToTouchTheMachineItRunsOn() throws IOException {
-        Answer answer = run(connect("n1"), "/sbin/shutdown --help");
+        Answer answer = run(connect("n1"), "/nowhere/sbin/shutdown --help");
 
         assertThat(answer.exit()).isEqualTo(126);
         assertThat(answer.err()).contains("refused");

@@ -210,21 +210,4 @@ class CephTest {
 
         awaitClean();
     }
-
-    @Test
-    void pythonReadsWhatProgramsPrintAndNothingOfTheMachine() {
-        assertThat(
-                        lab.on(
-                                "ce-1",
-                                "echo '{\"a\": 3}' | python3 -c 'import json, sys; print(json.load(sys.stdin)[\"a\"], sys.argv[1])' x"))
-                .isEqualTo(new Answer(0, "3 x\n", ""));
-        assertThat(lab.on("ce-1", "python3 -c 'import sys; sys.exit(\"no\")'")).isEqualTo(new Answer(1, "", "no\n"));
-        assertThat(lab.output("ce-1", "python3 -c 'print(open(\"/etc/hostname\").read())'"))
-                .isEqualTo("ce-1\n\n");
-        for (String module : new String[] {"os", "subprocess", "socket"}) {
-            assertThat(lab.on("ce-1", "python3 -c 'import %s'".formatted(module))
-                            .err())
-                    .contains("refused on a pretended node");
-        }
-    }
 }

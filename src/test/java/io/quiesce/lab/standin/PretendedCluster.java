@@ -154,6 +154,7 @@ final class PretendedCluster {
                 Map.entry("PATH", nodeDirectory + "/bin"),
                 Map.entry("HOME", nodeDirectory + "/home"),
                 Map.entry("PWD", nodeDirectory + "/home"),
+                Map.entry("TMPDIR", nodeDirectory + "/root/tmp"),
                 Map.entry("USER", "root"),
                 Map.entry("LOGNAME", "root"),
                 Map.entry("SHELL", "/bin/sh"),
