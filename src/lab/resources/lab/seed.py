@@ -138,13 +138,18 @@ if /bin/grep -q clock-skew "$LAB_NODE_DIR/faults.json" 2>/dev/null; then exec %s
 exec %s "$@"
 """
 REFUSING_SCRIPT = '#!/bin/sh\necho "$(/usr/bin/basename "$0"): refused: this is a pretended node, and this program would touch the machine that pretends it" >&2\nexit 1\n'
-UNAME_SCRIPT = """#!/bin/sh
+# Sets $name to the host's name. It starts no program.
+HOST_NAME = """#!/bin/sh
+name=$LAB_NODE
+while read -r line || [ -n "$line" ]; do case $line in *full-domain-name*) name=$LAB_NODE.lab.example ;; esac; done 2>/dev/null < "$LAB_NODE_DIR/faults.json"
+"""
+UNAME_SCRIPT = HOST_NAME + """\
 case $1 in
   ""|-s) echo Linux ;;
-  -n) echo "$LAB_NODE" ;;
+  -n) echo "$name" ;;
   -r) echo %s ;;
   -m|-p|-i) echo x86_64 ;;
-  -a) echo "Linux $LAB_NODE %s %s x86_64 x86_64 x86_64 GNU/Linux" ;;
+  -a) echo "Linux $name %s %s x86_64 x86_64 x86_64 GNU/Linux" ;;
   *) echo Linux ;;
 esac
 """
@@ -156,7 +161,7 @@ def shell_scripts(launch, release, version):
     return {
         "env": ENV_SCRIPT % quote(env),
         "date": DATE_SCRIPT % (launch, launch, quote(date)),
-        "hostname": '#!/bin/sh\ncase $1 in -f|--fqdn|-s|"") echo "$LAB_NODE" ;; -I|-i) echo 127.0.0.1 ;; *) echo "hostname: you must be root to change the host name" >&2; exit 1 ;; esac\n',
+        "hostname": HOST_NAME + 'case $1 in -f|--fqdn|"") echo "$name" ;; -s) echo "$LAB_NODE" ;; -I|-i) echo 127.0.0.1 ;; *) echo "hostname: you must be root to change the host name" >&2; exit 1 ;; esac\n',
         "whoami": "#!/bin/sh\necho root\n",
         "id": '#!/bin/sh\ncase $* in -u|-g) echo 0 ;; -un|-gn|"-u -n"|"-n -u") echo root ;; *) echo "uid=0(root) gid=0(root) groups=0(root)" ;; esac\n',
         "uname": UNAME_SCRIPT % (release, release, version),

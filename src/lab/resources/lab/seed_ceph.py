@@ -7,7 +7,7 @@ KERNEL = seed_hosts.KERNEL
 
 
 def pretended_names(node):
-    return seed_hosts.PRETENDED + ["ceph", "rbd"]
+    return seed_hosts.PRETENDED + ["ceph", "rbd", "getent", "virsh"]
 
 
 def make_tree(node_dir, node, definition):

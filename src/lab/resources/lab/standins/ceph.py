@@ -1,17 +1,18 @@
 """ceph and rbd, version 16.2.15, as recorded (reference ceph.md, outputs/ceph).
 
 A question to the monitors waits until enough of them agree, and one to the manager until one is active. Only the first has a time-out.
-Not recorded, but as Ceph's sources have it: what `fs dump` says without a file system, and `ok-to-stop` while a group is unknown.
+Not recorded, but as Ceph's sources have it: `config-key`, `mgr dump`, `pg dump`, and `ok-to-stop` while a group is unknown.
 """
 import sys
 import time
-import zlib
 
+import ceph_clients
 import ceph_cluster
+import ceph_fs
 import node_state
 import plain_json
 from ceph_cluster import Ceph
-from exits import fail
+from exits import Refused, fail
 from plain_json import compact
 
 FLAGS = {"pause": "pauserd,pausewr", "noup": "", "nodown": "", "noout": "", "noin": "", "nobackfill": "", "norebalance": "", "norecover": "", "noscrub": "", "nodeep-scrub": ""}
@@ -21,14 +22,10 @@ CODES = {2: "ENOENT", 11: "EAGAIN", 16: "EBUSY", 22: "EINVAL"}
 BYTES = 53687091200
 USED = 1523339264
 WEIGHT = 0.009796142578125
-
-
-class Refused(Exception):
-    """An error of Ceph: its code, its text, and any standard output that comes with it."""
-
-    def __init__(self, code, text, out=None):
-        super().__init__(text)
-        self.code, self.text, self.out = code, text, out
+VERSION = {"version": "16.2.15", "release": "pacific", "release_type": "stable"}
+NO_KEY = (
+    "auth: unable to find a keyring on /etc/ceph/ceph.client.admin.keyring,/etc/ceph/ceph.keyring,/etc/ceph/keyring,/etc/ceph/keyring.bin,: (2) No such file or directory\n"
+    "[errno 2] RADOS object not found (error connecting to the cluster)\n")
 
 
 def pretty(value):
@@ -86,11 +83,12 @@ def checks(now):
         count = sum(len(numbers) for numbers in whole.values())
         details = ["host %s (root=default) (%d osds) is down" % (host, len(numbers)) for host, numbers in whole.items()]
         found["OSD_HOST_DOWN"] = ("%d host%s (%d osds) down" % (len(whole), "" if len(whole) == 1 else "s", count), count, details)
-    flagged = {host: flags for host, flags in now.saved["hostFlags"].items() if flags}
+    flagged = {"osd." + number: each["flags"] for number, each in now.saved["osds"].items() if each.get("flags")}
+    flagged.update({"host " + host: flags for host, flags in now.saved["hostFlags"].items() if flags})
     if flagged:
         text = "%d OSDs or CRUSH {nodes, device-classes} have %s flags set" % (len(flagged), HOST_FLAGS)
-        found["OSD_FLAGS"] = (text, len(flagged), ["host %s has flags %s" % (host, ",".join(flags)) for host, flags in flagged.items()])
-    found.update(group_checks(now.groups()))
+        found["OSD_FLAGS"] = (text, len(flagged), ["%s has flags %s" % (name, ",".join(flags)) for name, flags in flagged.items()])
+    found.update(group_checks(now.groups()), **ceph_fs.checks(now))
     return dict(sorted(found.items()))
 
 
@@ -121,18 +119,22 @@ def group_checks(groups):
 # Queries to the monitors
 
 
+def severity(names):
+    return "HEALTH_ERR" if "MDS_ALL_DOWN" in names else "HEALTH_WARN" if names else "HEALTH_OK"
+
+
 def health(now, words):
     found = checks(now)
-    said = ("HEALTH_WARN " + "; ".join(text for text, _, _ in found.values())) if found else "HEALTH_OK"
+    said = (severity(found) + " " + "; ".join(text for text, _, _ in found.values())).strip()
     if words == ["detail"]:
         for name, (text, _, details) in found.items():
-            said += "\n[WRN] %s: %s" % (name, text) + "".join("\n    " + each for each in details)
+            said += "\n[%s] %s: %s" % ("ERR" if severity([name]) == "HEALTH_ERR" else "WRN", name, text) + "".join("\n    " + each for each in details)
     return said, health_json(found)
 
 
 def health_json(found):
-    shown = {name: {"severity": "HEALTH_WARN", "summary": {"message": text, "count": count}, "muted": False} for name, (text, count, _) in found.items()}
-    return {"status": "HEALTH_WARN" if found else "HEALTH_OK", "checks": shown, "mutes": []}
+    shown = {name: {"severity": severity([name]), "summary": {"message": text, "count": count}, "muted": False} for name, (text, count, _) in found.items()}
+    return {"status": severity(found), "checks": shown, "mutes": []}
 
 
 def monmap():
@@ -158,7 +160,7 @@ def quorum_status(now, words):
 def osd_counts(now):
     every = now.saved["osds"].values()
     up, inside = sum(each["up"] for each in every), sum(each["in"] for each in every)
-    return {"epoch": 33, "num_osds": len(every), "num_up_osds": up, "osd_up_since": int(max(each["since"] for each in every)), "num_in_osds": inside,
+    return {"epoch": now.saved["epoch"], "num_osds": len(every), "num_up_osds": up, "osd_up_since": int(max(each["since"] for each in every)), "num_in_osds": inside,
             "osd_in_since": int(min(each["since"] for each in every)), "num_remapped_pgs": 0}
 
 
@@ -170,7 +172,7 @@ def osd_text(now):
 
 def osd_stat(now, words):
     flags = "\nflags " + ",".join(set_flags(now)) if now.saved["flags"] else ""
-    return osd_text(now) + "; epoch: e33" + flags, osd_counts(now)
+    return osd_text(now) + "; epoch: e%d" % now.saved["epoch"] + flags, osd_counts(now)
 
 
 def by_state(groups):
@@ -182,17 +184,17 @@ def by_state(groups):
 
 def status(now, words):
     found, age = quorum(now)
-    groups = now.groups()
+    groups, problems = now.groups(), checks(now)
     manager = now.saved["manager"]
     standbys = [name for name in now.managers() if name != manager["active"]]
     pgmap = {"pgs_by_state": [{"state_name": state, "count": count} for state, count in by_state(groups).items()], "num_pgs": len(groups), "num_pools": 2, "num_objects": 8}
     found = {
-        "fsid": node_state.cluster()["fsid"], "health": health_json(checks(now)), **found, "quorum_age": age,
+        "fsid": node_state.cluster()["fsid"], "health": health_json(problems), **found, "quorum_age": age,
         "monmap": {"epoch": 1, "min_mon_release_name": "pacific", "num_mons": len(ceph_cluster.hosts("mon"))}, "osdmap": osd_counts(now), "pgmap": pgmap,
-        "fsmap": {"epoch": 1, "by_rank": [], "up:standby": 0}, "mgrmap": {"available": manager["active"] is not None, "num_standbys": len(standbys), "modules": ["iostat", "nfs", "restful"], "services": {}},
-        "servicemap": {"epoch": 1, "services": {}}, "progress_events": {},
+        "fsmap": ceph_fs.summary(now), "mgrmap": {"available": manager["active"] is not None, "num_standbys": len(standbys), "modules": ["iostat", "nfs", "restful"], "services": {}},
+        "servicemap": {"epoch": 1, "services": ceph_clients.services(now)}, "progress_events": {},
     }
-    said = found["health"]["status"] + "".join("\n            " + text for text, _, _ in checks(now).values())
+    said = found["health"]["status"] + "".join("\n            " + text for text, _, _ in problems.values())
     since = span(now.at - manager["since"])
     active = "%s(active, since %s)" % (manager["active"], since) + (", standbys: " + ", ".join(standbys) if standbys else "")
     lines = [
@@ -204,13 +206,21 @@ def status(now, words):
     return "\n".join(lines), found
 
 
+def osd_entry(now, number):
+    osd = now.osd(number)
+    state = ["exists"] + ["up"] * osd["up"] + ["autoout"] * (not osd["in"] and not osd.get("outByHand")) + osd.get("flags", [])
+    return {"osd": number, "up": int(osd["up"]), "in": int(osd["in"]), "weight": int(osd["in"]), "up_from": now.up_from(number), "state": sorted(state)}
+
+
 def osd_dump(now, words):
     by_operator = ",".join(set_flags(now))
     flags = (by_operator + "," if by_operator else "") + ALWAYS_SET
-    osds = [{"osd": int(number), "up": int(each["up"]), "in": int(each["in"])} for number, each in now.saved["osds"].items()]
-    found = {"epoch": 33, "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")),
-             "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "osds": osds}
-    lines = ["epoch 33", "fsid " + found["fsid"], "flags " + flags]
+    osds = [osd_entry(now, number) for number in ceph_cluster.osds()]
+    used = {name: {"rbd" if any(image.startswith(name + "/") for image in node_state.cluster()["images"]) else "mgr_devicehealth": {}} for name in node_state.cluster()["pools"].values()}
+    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
+    found = {"epoch": now.saved["epoch"], "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")), "pools": pools, "osds": osds,
+             "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "device_class_flags": {}}
+    lines = ["epoch %d" % found["epoch"], "fsid " + found["fsid"], "flags " + flags]
     return "\n".join(lines + ["osd.%d %s %s" % (each["osd"], "up" if each["up"] else "down", "in" if each["in"] else "out") for each in osds]), found
 
 
@@ -260,23 +270,31 @@ def mgr_stat(now, words):
     return pretty(found), found
 
 
-def node_ls(now, words):
-    mons = {host: [host] for host in ceph_cluster.hosts("mon")}
-    found = {"mon": mons, "osd": osds_by_host(), "mgr": {host: [host] for host in now.managers()}}
+def mgr_dump(now, words):
+    active = now.saved["manager"]["active"]
+    found = {"epoch": 6, "active_name": active or "", "available": active is not None, "standbys": [{"name": name} for name in now.managers() if name != active]}
     return pretty(found), found
 
 
-def fs_ls(now, words):
-    return "No filesystems enabled", []
+def node_ls(now, words):
+    """Lists daemons by the full name of their host, where CRUSH has the short one."""
+    found = {"mon": {host: [host] for host in ceph_cluster.hosts("mon")}, "osd": osds_by_host()}
+    for name, (host, _) in ceph_fs.daemons(now).items():
+        found.setdefault("mds", {}).setdefault(host, []).append(name)
+    found["mgr"] = {host: [host] for host in now.managers()}
+    found = {kind: {node_state.host_name(host): names for host, names in each.items()} for kind, each in found.items()}
+    return pretty(found), found
 
 
-def fs_dump(now, words):
-    sys.stderr.write("dumped fsmap epoch 1\n")
-    return "e1\nNo filesystems configured", {"epoch": 1, "default_fscid": -1, "standbys": [], "filesystems": []}
+def key_dump(now, words):
+    found = {key: value for key, value in sorted(now.saved["keys"].items()) if key.startswith("".join(words))}
+    return pretty(found), found
 
 
-def mds_stat(now, words):
-    return "", {"fsmap": fs_dump(now, words)[1]}
+def key_get(now, words):
+    if words[0] not in now.saved["keys"]:
+        raise Refused(2, "error obtaining '%s': (2) No such file or directory" % words[0])
+    return now.saved["keys"][words[0]], now.saved["keys"][words[0]]
 
 
 def mon_ok_to_stop(now, words):
@@ -284,11 +302,6 @@ def mon_ok_to_stop(now, words):
     if 2 * len(left) <= len(ceph_cluster.hosts("mon")):
         raise Refused(16, "not enough monitors would be available (%s) after stopping mons [%s]" % (",".join(left), ",".join(words)))
     sys.stderr.write("quorum should be preserved (%s) after stopping [%s]\n" % (",".join(left), ",".join(words)))
-    return "", None
-
-
-def mds_ok_to_stop(now, words):
-    sys.stderr.write("should be safe to stop [%s]\n" % ",".join(words))
     return "", None
 
 
@@ -302,6 +315,7 @@ def flag(wanted):
         have = words[0] in now.saved["flags"]
         if wanted != have:
             (now.saved["flags"].append if wanted else now.saved["flags"].remove)(words[0])
+            now.saved["epoch"] += 1
             node_state.effect("flag set" if wanted else "flag unset", words[0])
         sys.stderr.write("%s is %s\n" % (FLAGS[words[0]] or words[0], "set" if wanted else "unset"))
         return "", None
@@ -309,21 +323,59 @@ def flag(wanted):
     return change
 
 
-def host_flag(wanted):
+def osd_number(word):
+    """Returns the number of the OSD that `3` or `osd.3` names, or None."""
+    return next((number for number in ceph_cluster.osds() if word in (str(number), "osd.%d" % number)), None)
+
+
+def group_flag(wanted):
+    """An unknown name fails the command only if no name is known, and an unknown OSD never does."""
     def change(now, words):
-        names, hosts = words[0].split(","), words[1:]
-        for host in hosts:
-            if host not in ceph_cluster.hosts("osd"):
-                raise Refused(22, 'unable to parse osd id or crush node or device class: "%s". ' % host)
-        for host in hosts:
-            have = now.saved["hostFlags"].setdefault(host, [])
-            for name in names:
-                if wanted != (name in have):
-                    (have.append if wanted else have.remove)(name)
-                    node_state.effect("host flag set" if wanted else "host flag unset", "%s %s" % (name, host))
+        names, unknown = words[0].split(","), []
+        if len(words) < 2 or not set(names) <= {"noup", "nodown", "noin", "noout"}:
+            raise Refused(22, "unrecognized flag '%s', must be one of {noup,nodown,noin,noout}" % words[0])
+        for word in words[1:]:
+            if osd_number(word) is not None:
+                have = now.osd(osd_number(word)).setdefault("flags", [])
+            elif word in ceph_cluster.hosts("osd"):
+                have = now.saved["hostFlags"].setdefault(word, [])
+            elif word.removeprefix("osd.").isdigit():
+                sys.stderr.write("osd.%s does not exist. \n" % word.removeprefix("osd."))
+                continue
+            else:
+                unknown.append('unable to parse osd id or crush node or device class: "%s". ' % word)
+                continue
+            for name in [name for name in names if wanted != (name in have)]:
+                (have.append if wanted else have.remove)(name)
+                now.saved["epoch"] += 1
+                node_state.effect("host flag set" if wanted else "host flag unset", "%s %s" % (name, word))
+        if len(unknown) == len(words) - 1:
+            raise Refused(22, "".join(unknown))
+        sys.stderr.write("".join(unknown) + "\n" * bool(unknown))
         return "", None
 
     return change
+
+
+def mark(wanted):
+    def change(now, words):
+        for number in [osd_number(word) for word in words if osd_number(word) is not None]:
+            sys.stderr.write("marked %s osd.%d. \n" % ("in" if wanted else "out", number))
+            now.change_osd(number, {"in": wanted, "outByHand": not wanted, "outSince": now.osd(number).get("outSince", now.at) if not now.osd(number)["in"] else now.at})
+        return "", None
+
+    return change
+
+
+def key_set(now, words):
+    now.saved["keys"][words[0]] = "".join(words[1:2])
+    sys.stderr.write("set %s\n" % words[0])
+    return "", None
+
+
+def key_rm(now, words):
+    sys.stderr.write("no such key '%s'\n" % words[0] if now.saved["keys"].pop(words[0], None) is None else "key deleted\n")
+    return "", None
 
 
 def mgr_fail(now, words):
@@ -332,6 +384,7 @@ def mgr_fail(now, words):
     if name not in now.managers():
         sys.stderr.write("Daemon not found '%s', already failed?\n" % name)
     elif name == known["active"]:
+        now.keep_last_report()
         known.update({"active": None, "since": now.at, "failed": name})
         node_state.effect("manager failed", name)
     return "", None
@@ -355,6 +408,17 @@ def pg_stat(now, words):
     summary = {"num_pg_by_state": [{"name": state, "num": count} for state, count in counts.items()], "num_pgs": len(groups), "num_bytes": 237653 if known else 0,
                "total_bytes": BYTES if known else 0, "total_avail_bytes": BYTES - USED if known else 0, "total_used_bytes": USED if known else 0, "total_used_raw_bytes": USED if known else 0}
     return said, '{"pg_ready":%s,"pg_summary":%s\n}' % (compact(ready), compact(summary))
+
+
+def pg_dump(now, words):
+    stats = []
+    for name, (state, has) in now.groups().items():
+        is_fresh = state.startswith("active") and all(map(now.osd_answers, has))
+        epoch = 0 if state == "unknown" else now.saved["epoch"] if is_fresh else max(map(now.up_from, has), default=1) - 1
+        stats.append({"pgid": name, "reported_epoch": epoch, "state": state, "up": has, "acting": has})
+    sys.stderr.write("dumped pgs\n")
+    found = {"pg_ready": all(each["state"] != "unknown" for each in stats), "pg_stats": stats}
+    return "\n".join("%(pgid)s %(state)s" % each for each in stats), found
 
 
 def osd_ok_to_stop(now, words):
@@ -406,21 +470,26 @@ def orch(now, words):
 
 ASKED = {
     "health": health, "status": status, "quorum_status": quorum_status, "osd stat": osd_stat, "osd dump": osd_dump, "osd tree": osd_tree, "osd ls-tree": osd_ls_tree,
-    "osd ls": osd_ls, "osd pool ls": pool_ls, "mon stat": mon_stat, "mgr stat": mgr_stat, "node ls": node_ls, "fs ls": fs_ls, "fs dump": fs_dump, "mds stat": mds_stat,
-    "mon ok-to-stop": mon_ok_to_stop, "mds ok-to-stop": mds_ok_to_stop,
+    "osd ls": osd_ls, "osd pool ls": pool_ls, "mon stat": mon_stat, "mgr stat": mgr_stat, "mgr dump": mgr_dump, "node ls": node_ls,
+    "fs ls": ceph_fs.fs_ls, "fs dump": ceph_fs.fs_dump, "mds stat": ceph_fs.mds_stat, "mds ok-to-stop": ceph_fs.mds_ok_to_stop, "mon ok-to-stop": mon_ok_to_stop,
+    "config-key dump": key_dump, "config-key get": key_get,
 }
-CHANGES = {"osd set": flag(True), "osd unset": flag(False), "osd set-group": host_flag(True), "osd unset-group": host_flag(False), "mgr fail": mgr_fail}
-OF_THE_MANAGER = {"pg stat": pg_stat, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
+CHANGES = {
+    "osd set": flag(True), "osd unset": flag(False), "osd set-group": group_flag(True), "osd unset-group": group_flag(False), "osd in": mark(True), "osd out": mark(False),
+    "mgr fail": mgr_fail, "fs set": ceph_fs.fs_set, "fs fail": ceph_fs.fs_fail, "config-key set": key_set, "config-key rm": key_rm,
+}
+OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump pgs": pg_dump, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
+WITH_ARGUMENTS = {"osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "mds ok-to-stop", "config-key get", *CHANGES} - {"mgr fail"}
 
 
 def wait_until(condition, seconds=None):
-    """Returns whether the condition came true in time. Without a time limit, waits until the program is killed."""
+    """Returns the cluster once the condition holds, or None after the time limit. Without one, waits until the program is killed."""
     until = None if seconds is None else time.time() + min(seconds, node_state.imposed(seconds))
-    while not condition(Ceph.look()):
+    while not condition(now := Ceph.look()):
         if until is not None and time.time() >= until:
-            return False
-        time.sleep(0.05)
-    return True
+            return None
+        time.sleep(0.1)
+    return now
 
 
 def command(words):
@@ -438,7 +507,7 @@ def options(arguments):
     rest = list(arguments)
     while rest:
         name, equals, value = rest.pop(0).partition("=")
-        if name in ("-f", "--format", "--connect-timeout", "--client-mount-timeout", "--rados-mon-op-timeout", "-n", "--name", "--id", "-c", "--conf", "-k", "--keyring", "--cluster"):
+        if name in ("-f", "--format", "--connect-timeout", "--client-mount-timeout", "--rados-mon-op-timeout", "-n", "--name", "--id", "-c", "--conf", "-k", "--keyring", "--cluster", "--namespace"):
             value = value if equals else rest.pop(0) if rest else ""
             if name in ("-f", "--format"):
                 form = value
@@ -460,16 +529,23 @@ def show(text, value, form):
         print(value if isinstance(value, str) else compact(value) if form == "json" else pretty(value) + "\n")
 
 
+def has_key():
+    admins = [node for node in node_state.nodes() if node_state.fault("only-admin-key", node) is not None]
+    return not admins or node_state.NODE in admins
+
+
 def ceph(arguments):
     words, form, seconds, client = options(arguments)
     if words[:1] == ["daemon"]:
         return daemon(words[1:])
+    if not has_key():
+        return fail(NO_KEY)
     name, rest = command(words)
     if not wait_until(lambda now: now.quorum(), seconds):
         return fail("[errno 110] RADOS timed out (error connecting to the cluster)\n" if client else "timed out\n")
     if words[:1] == ["tell"]:
         return tell(words[1:], form)
-    if name is None or (name in ("osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "osd set-group", "osd unset-group") and not rest):
+    if name is None or (name in WITH_ARGUMENTS and not rest):
         return fail("no valid command found, or none that the lab pretends: %s\nError EINVAL: invalid command\n" % " ".join(words), 22)
     if name in OF_THE_MANAGER:
         wait_until(lambda now: now.quorum() and now.manager_answers())
@@ -499,48 +575,54 @@ def daemon(words):
 
 
 def tell(words, form):
-    """Asks OSDs for the clients that watch an object. Only the first OSD of the object's group knows them."""
-    if words != ["osd.*", "dump_watchers"]:
+    kind, _, name = "".join(words[:1]).partition(".")
+    if kind == "mds" and words[1:] in (["session", "ls"], ["client", "ls"]):
+        return tell_mds(name, form)
+    if kind != "osd" or words[1:] not in (["dump_watchers"], ["version"]) or (name != "*" and osd_number(name) is None):
         return fail("not pretended here: tell %s\n" % " ".join(words), 22)
-    now = Ceph.look()
-    silent = [number for number in ceph_cluster.osds() if not now.osd(number)["up"]]
-    for number in ceph_cluster.osds():
-        if number in silent:
-            sys.stderr.write("Error ENXIO: problem getting command descriptions from osd.%d\n" % number)
+    code = 0
+    for number in ceph_cluster.osds() if name == "*" else [osd_number(name)]:
+        # It waits for an OSD that is gone until the map has it as down.
+        now = wait_until(lambda now: now.osd_answers(number) or not now.osd(number)["up"])
+        if not now.osd(number)["up"]:
+            code = fail("Error ENXIO: problem getting command descriptions from osd.%d\n" % number, 6)
             continue
-        found = [watch(each) for each in now.saved["watchers"] if number == watched_on(now, each["image"])]
-        print(("\nosd.%d: %s" if form == "json" else "osd.%d: %s") % (number, (compact if form == "json" else pretty)(found)))
-    return 6 if silent else 0
+        found = VERSION if words[1] == "version" else ceph_clients.watches_on(now, number)
+        print("\n" * (form == "json") + "osd.%d: " % number * (name == "*") + (compact if form == "json" else pretty)(found), flush=True)
+    return code
 
 
-def watched_on(now, image):
-    """Returns the OSD that serves the header of an image, or None."""
-    state, has = now.group(ceph_cluster.pool_of(image) + ".0")
-    return has[0] if "active+" in state else None
-
-
-def watch(each):
-    address, _, nonce = each["address"].partition("/")
-    return {"namespace": "", "object": "rbd_header.%012x" % zlib.crc32(each["image"].encode()), "entity_name": {"type": "client", "num": each["client"]}, "cookie": each["cookie"],
-            "timeout": 30, "entity_addr_t": {"type": "any", "addr": address, "nonce": int(nonce)}}
+def tell_mds(name, form):
+    now = Ceph.look()
+    if name not in ceph_fs.daemons(now):
+        return fail("Error ENOENT: problem getting command descriptions from mds.%s\n" % name, 2)
+    if name in ceph_fs.standbys(now):
+        return fail("Error ENOSYS: \n", 38)
+    show(pretty(ceph_clients.sessions(now)), ceph_clients.sessions(now), form)
+    return 0
 
 
 def rbd(arguments):
     words, form, _, _ = options(arguments)
+    is_long = "-l" in words
+    words = [word for word in words if word not in ("-l", "-p", "--pool")]
     if words[:1] not in (["ls"], ["status"]) or len(words) != 2:
         return fail("rbd: not pretended here: %s\n" % " ".join(words), 22)
+    if not has_key() and not {"-n", "--name", "--id"} & set(arguments):
+        return fail(NO_KEY.partition("\n")[0] + "\nrbd: couldn't connect to the cluster!\n", 2)
     pool = words[1].partition("/")[0]
     pools = {name: number for number, name in node_state.cluster()["pools"].items()}
     wait_until(lambda now: now.quorum())
     if pool not in pools:
         return fail("rbd: error opening pool '%s': (2) No such file or directory\n" % pool, 2)
     # Reads hang while the data cannot be reached.
-    wait_until(lambda now: now.serves(pools[pool]))
-    images = [each for each in node_state.cluster()["images"] if each.startswith(pool + "/")]
+    now = wait_until(lambda now: now.serves(pools[pool]))
+    images = [each for each in ceph_clients.images(now) if each.startswith(pool + "/")]
     if words[0] == "ls":
         names = [each.partition("/")[2] for each in images]
+        rows = [{"image": name, "id": ceph_clients.image_id(pool + "/" + name), "size": 67108864, "format": 2} for name in names]
         if names or form == "json":
-            print(compact(names) if form == "json" else "\n".join(names))
+            print(compact(rows if is_long else names) if form == "json" else "\n".join(names))
         return 0
     if words[1] not in images:
         return fail("rbd: error opening image %s: (2) No such file or directory\n" % words[1].partition("/")[2], 2)
@@ -548,7 +630,7 @@ def rbd(arguments):
 
 
 def print_watchers(image, form):
-    watchers = [each for each in Ceph.look().saved["watchers"] if each["image"] == image]
+    watchers = [each for each in ceph_clients.image_watchers(Ceph.look()) if each["image"] == image]
     if form == "json":
         print(compact({"watchers": [{name: each[name] for name in ("address", "client", "cookie")} for each in watchers]}))
     elif watchers:

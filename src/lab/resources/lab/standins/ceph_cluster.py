@@ -1,17 +1,21 @@
 """The state of a Ceph cluster, derived from its running hosts and processes (reference ceph.md).
 
-state/hosts.json also holds the monitors' map of the OSDs with its flags, the active manager, and who has an image open.
+state/hosts.json also holds the monitors' map of the OSDs with its flags, the active manager, the file system, the config-key
+store, and who has an image open.
 
 Effects (node_state.effect):
-    flag set, flag unset; host flag set, host flag unset         the flag; the flag and the host
+    flag set, flag unset; host flag set, host flag unset         the flag; the flag and the host or OSD
     manager failed                                               the manager
     image opened, image closed                                   pool/image, on the client
     osd marked out                                               the OSD, on its host
 """
+import ceph_fs
 import hosts as plain
 import node_state
-from hosts import RUNNING, STOPPING, FAILED, MOST_STARTS, UP_SECONDS
+from hosts import RUNNING, STOPPING, FAILED, UP_SECONDS
 
+OSD, GATEWAY = "ceph-osd@", "ceph-radosgw@rgw."
+FIRST_EPOCH = 33
 ELECTION_SECONDS = 4
 MANAGER_SECONDS = 2
 # A manager that is gone counts as active until then (mon_mgr_beacon_grace).
@@ -27,6 +31,7 @@ GRACE_SECONDS = 20
 OUT_SECONDS = 600
 # An OSD without monitors gives up.
 GIVES_UP_SECONDS = 300
+STOP_SECONDS = 1.5
 STOP_ALONE_SECONDS = 5
 WATCHER_SECONDS = 30
 MIN_SIZE = 2
@@ -38,9 +43,14 @@ def hosts(role):
     return [each["name"] for each in node_state.cluster()["nodes"] if role in each["roles"]]
 
 
+_osds = {}
+
+
 def osds():
     """Each OSD with its host."""
-    return {number: each["name"] for each in node_state.cluster()["nodes"] for number in each["osds"]}
+    if not _osds:
+        _osds.update({number: each["name"] for each in node_state.cluster()["nodes"] for number in each["osds"]})
+    return _osds
 
 
 def unit_names(node):
@@ -54,6 +64,12 @@ def unit_names(node):
 
 class Ceph(plain.Hosts):
     BOOT_SECONDS = (("ceph-mon@", 1), ("ceph-mgr@", 2), ("ceph-osd@", 3), ("", 2))
+    # As in Debian's unit files.
+    START_LIMITS = (("ceph-mon@", (5, 1800)), (GATEWAY, (5, 30)), ("ceph-", (3, 1800))) + plain.Hosts.START_LIMITS
+
+    def __init__(self, saved):
+        # The lab of an earlier release has saved none of these.
+        super().__init__({"epoch": FIRST_EPOCH, "keys": {}, "fs": None, "lastReport": None, **saved})
 
     def osd(self, number):
         return self.saved["osds"][str(number)]
@@ -63,24 +79,62 @@ class Ceph(plain.Hosts):
             super().step()
             or self._manager_step()
             or any(self._osd_step(number) for number in osds())
+            or bool(self.saved["fs"] and self.quorum() and ceph_fs.step(self, lambda: self.serves("2")))
             or any(self._client_step(each) for each in node_state.cluster()["applications"]))
 
+    def target_of(self, name):
+        if name.startswith("ceph-"):
+            return "ceph.target" if name.endswith(".target") else name.partition("@")[0] + ".target"
+        return super().target_of(name)
+
     def end(self, node, name, in_order):
+        if name == "ceph-mgr@%s" % self.saved["manager"]["active"]:
+            self.keep_last_report()
+        if name.startswith(OSD) and self.osd_answers(int(name[len(OSD):])):
+            self.osd(name[len(OSD):])["endedAt"] = self.at
         # An OSD tells the monitors, if there are any.
-        super().end(node, name, in_order and (name[:9] != "ceph-osd@" or bool(self.quorum())))
+        super().end(node, name, in_order and (not name.startswith(OSD) or bool(self.quorum())))
 
     def stop_seconds(self, name):
-        return STOP_ALONE_SECONDS if name.startswith("ceph-osd@") and not self.quorum() else super().stop_seconds(name)
+        if name.startswith(OSD):
+            return STOP_SECONDS if self.quorum() else STOP_ALONE_SECONDS
+        return super().stop_seconds(name)
 
     def process(self, name):
         kind, _, number = name.partition("@")
         if not number:
             return super().process(name)
-        return "ceph", ["/usr/bin/" + kind, "-f", "--cluster", "ceph", "--id", number, "--setuser", "ceph", "--setgroup", "ceph"]
+        return "ceph", ["/usr/bin/" + kind.replace("ceph-radosgw", "radosgw"), "-f", "--cluster", "ceph", "--id", number, "--setuser", "ceph", "--setgroup", "ceph"]
+
+    # Faults
 
     def is_broken(self, node, name):
-        fault = self.fault(node, "osd-stays-down")
-        return fault is not None and name.startswith("ceph-osd@") and node_state.matches(str(fault.get("osd", "")), name[9:])
+        if not name.startswith(OSD):
+            return False
+        fault, number = self.fault(node, "osd-stays-down"), name[len(OSD):]
+        return number == str(self._dead_osd(node)) or (fault is not None and node_state.matches(str(fault.get("osd", "")), number))
+
+    def _dead_osd(self, node):
+        fault, own = self.fault(node, "osd-dead"), node_state.definition(node)["osds"]
+        return None if fault is None else next((number for number in reversed(own) if node_state.matches(str(fault.get("osd", "")), str(number))), None)
+
+    def faults_changed(self, node):
+        super().faults_changed(node)
+        dead = self._dead_osd(node)
+        if dead is not None and self.osd(dead)["in"]:
+            self.unit(node, OSD + str(dead)).update({"state": FAILED, "since": self.at, "broken": True})
+            self.change_osd(dead, {"up": False, "in": False, "since": self.at - UP_SECONDS, "outSince": self.at - UP_SECONDS})
+        self._deploy(node, GATEWAY, [GATEWAY + node] if self.fault(node, "gateway") is not None else [])
+        ranks = {each: max(1, int(self.fault(each, "cephfs").get("ranks", 1))) for each in node_state.nodes() if self.fault(each, "cephfs") is not None}
+        self._deploy(node, ceph_fs.UNIT, ceph_fs.unit_names(node, ranks.get(node, 0)))
+        self.saved["fs"] = (self.saved["fs"] or ceph_fs.create(max(ranks.values()))) if ranks else None
+
+    def _deploy(self, node, prefix, wanted):
+        units = self.saved["units"][node]
+        for name in [each for each in units if each.startswith(prefix) and each not in wanted]:
+            del units[name]
+        for name in [each for each in wanted if each not in units]:
+            self.add_unit(node, name)
 
     # Monitors and the manager
 
@@ -96,7 +150,7 @@ class Ceph(plain.Hosts):
         return since[len(hosts("mon")) // 2] + node_state.imposed(ELECTION_SECONDS) if since else None
 
     def managers(self):
-        return [node for node in hosts("mon") if self.is_running(node, "ceph-mgr@" + node)]
+        return [node for node in hosts("mon") if self.unit(node, "ceph-mgr@" + node)["state"] in (RUNNING, STOPPING)]
 
     def manager_answers(self):
         """Whether the active manager is still the process that the monitors know."""
@@ -121,43 +175,64 @@ class Ceph(plain.Hosts):
             known.update({"active": ready[0], "since": self.at, "pid": self.unit(ready[0], "ceph-mgr@" + ready[0])["pid"], "failed": None})
         return bool(ready)
 
+    def keep_last_report(self):
+        """Without a manager, the monitors repeat what the last one has told them."""
+        if self.manager_answers():
+            self.saved["lastReport"] = self.groups()
+
     # OSDs
+
+    def change_osd(self, number, values):
+        self.saved["epoch"] += 1
+        self.osd(number).update(values)
+
+    def up_from(self, number):
+        return self.osd(number).get("upFrom", 10 + number)
+
+    def has_flag(self, number, name):
+        return any(name in flags for flags in (self.saved["flags"], self.saved["hostFlags"].get(osds()[number], []), self.osd(number).get("flags", [])))
+
+    def osd_answers(self, number):
+        """Whether the process that the map has as up still runs."""
+        entry = self.unit(osds()[number], OSD + str(number))
+        return self.osd(number)["up"] and entry["state"] in (RUNNING, STOPPING) and entry["pid"] == self.osd(number)["pid"]
 
     def _osd_step(self, number):
         host, osd = osds()[number], self.osd(number)
         entry = self.unit(host, "ceph-osd@%d" % number)
         agreed = self.agreed_since()
         if entry["state"] == RUNNING and entry["pid"] != osd["pid"]:
-            return self._begins(entry, osd, agreed)
+            return self._begins(number, entry, agreed)
         if agreed is None or entry["state"] in (RUNNING, STOPPING):
             return False
         if osd["up"]:
             up = sum(each["up"] for each in self.saved["osds"].values())
-            if "nodown" in self.saved["flags"] or up < MIN_UP_RATIO * len(osds()):
+            if self.has_flag(number, "nodown") or up < MIN_UP_RATIO * len(osds()):
                 return False
             if not entry.get("inOrder") and not self.reached(max(entry["since"], agreed), GRACE_SECONDS):
                 return False
-            osd.update({"up": False, "since": self.at})
+            self.change_osd(number, {"up": False, "since": self.at})
             return True
-        stays = "noout" in self.saved["flags"] or "noout" in self.saved["hostFlags"].get(host, [])
+        stays = self.has_flag(number, "noout")
         are_in = sum(each["in"] for each in self.saved["osds"].values())
         if osd["in"] and not stays and are_in >= MIN_IN_RATIO * len(osds()) and self.reached(max(osd["since"], agreed), OUT_SECONDS):
-            osd.update({"in": False, "outSince": self.at})
+            self.change_osd(number, {"in": False, "outSince": self.at})
             node_state.effect("osd marked out", "osd.%d" % number, host, self.at)
             return True
         return False
 
-    def _begins(self, entry, osd, agreed):
+    def _begins(self, number, entry, agreed):
         """Lets a starting OSD join the monitors, or give up if they have no quorum. Returns whether anything changed."""
         if agreed is None:
             if not self.reached(entry["since"], GIVES_UP_SECONDS):
                 return False
-            entry["tries"] += 1
-            entry.update({"since": self.at, "state": FAILED if entry["tries"] >= MOST_STARTS else RUNNING})
+            self.crash(osds()[number], OSD + str(number))
             return True
-        if not self.reached(max(entry["since"], agreed), OSD_SECONDS):
+        if entry.get("broken") or self.has_flag(number, "noup") or not self.reached(max(entry["since"], agreed), OSD_SECONDS):
             return False
-        osd.update({"up": True, "in": True, "since": self.at, "pid": entry["pid"]})
+        # Only an OSD that the monitors have marked out comes back in by itself.
+        is_in = self.osd(number)["in"] or not (self.osd(number).get("outByHand") or self.has_flag(number, "noin"))
+        self.change_osd(number, {"up": True, "in": is_in, "since": self.at, "pid": entry["pid"], "upFrom": self.saved["epoch"] + 1})
         return True
 
     # Placement groups
@@ -180,11 +255,11 @@ class Ceph(plain.Hosts):
         """Maps each group with the fault degraded-group to the OSD that lacks its copy."""
         found = {}
         placements = node_state.cluster()["placementGroups"]
-        for host in set(osds().values()):
-            fault = self.fault(host, "degraded-group")
+        for host, faults in self.saved["faults"].items():
+            fault = faults.get("degraded-group")
             if fault is not None:
                 own = {name: number for name in placements if self.objects(name) for number in placements[name] if osds()[number] == host}
-                wanted = fault.get("group") or next(iter(own))
+                wanted = fault.get("group") or next(iter(own), None)
                 if wanted in own:
                     found[wanted] = own[wanted]
         return found
@@ -196,9 +271,11 @@ class Ceph(plain.Hosts):
     def group(self, name):
         """Returns a group's true state and its OSDs. The manager may not know them yet."""
         placed, copying = self._placed(name)
-        has = [number for number in placed if self.osd(number)["up"] and self._incomplete().get(name) != number]
-        if not has:
-            return "stale+active+clean", []
+        lacking = self._incomplete().get(name)
+        has = [number for number in placed if self.osd(number)["up"] and number != lacking]
+        if not any(map(self.osd_answers, has)):
+            # Nobody reports the group. It counts as stale only if the map has its first OSD as down.
+            return "active+clean" if placed[0] in has else "stale+peering" if has else "stale+active+clean", has
         if len(has) < MIN_SIZE:
             return "undersized+degraded+peered" if self.objects(name) else "undersized+peered", has
         newest = max(self.osd(number)["since"] for number in has)
@@ -212,22 +289,32 @@ class Ceph(plain.Hosts):
             return "active+undersized+degraded" if self.objects(name) else "active+undersized", has
         return "active+clean", has
 
+    def primary(self, name):
+        """Returns the OSD that serves a group, or None."""
+        state, has = self.group(name)
+        return has[0] if state.startswith("active+") else None
+
     def groups(self):
         """Returns the groups as the active manager reports them. A group is unknown until an OSD has reported it."""
+        if self.saved["lastReport"] and not self.manager_answers():
+            return self.saved["lastReport"]
         since = self.saved["manager"]["since"]
-        heard = {number for number in osds() if self._has_told(self.osd(number), since)}
+        heard = {number for number in osds() if self._has_told(number, since)}
         placements = node_state.cluster()["placementGroups"]
         return {name: self.group(name) if heard & set(placements[name]) else ("unknown", []) for name in placements}
 
-    def _has_told(self, osd, since):
-        return self.reached(max(osd["since"], since), REPORT_SECONDS) if osd["up"] else osd["since"] > since
+    def _has_told(self, number, since):
+        osd = self.osd(number)
+        if self.osd_answers(number):
+            return self.reached(max(osd["since"], since), REPORT_SECONDS)
+        return osd.get("endedAt", 0) > since
 
     def serves(self, pool):
         """Whether clients can read and write there."""
         if "pause" in self.saved["flags"] or not self.quorum():
             return False
         names = [name for name in node_state.cluster()["placementGroups"] if name.startswith(pool + ".")]
-        return all(self.group(name)[0].startswith("active+") for name in names)
+        return all(state.startswith("active+") and all(map(self.osd_answers, has)) for state, has in map(self.group, names))
 
     # Clients
 

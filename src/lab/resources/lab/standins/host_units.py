@@ -5,9 +5,6 @@ import hosts
 import node_state
 from hosts import FAILED, RUNNING, STOPPED, STOPPING
 
-# The prefix of the units that each target starts and stops.
-TARGETS = {"ceph.target": "ceph-", "ceph-mon.target": "ceph-mon@", "ceph-mgr.target": "ceph-mgr@", "ceph-osd.target": "ceph-osd@"}
-
 
 def stack_class():
     """Returns the subclass of hosts.Hosts for this cluster's stack."""
@@ -25,25 +22,31 @@ def declared(node=None):
     found = stack_class().look()
     services = {name: dict(entry, manager="systemd") for name, entry in found.saved["units"][node].items()}
     since = found.node(node)["bootedAt"] or node_state.now() - hosts.UP_SECONDS
-    if any(name.startswith("ceph-") for name in services):
-        services.update({name: {"state": RUNNING, "since": since, "pid": 0, "manager": "systemd"} for name in TARGETS})
+    for name in found.targets(node):
+        state = RUNNING if found.is_active_target(node, name) else STOPPED
+        services[name] = {"state": state, "since": since, "pid": 0, "manager": "systemd", "wants": found.wanted_by(node, name)}
     return services
 
 
 def change(name, wanted):
-    """Starts or stops a unit, and returns whether that succeeded. A target always succeeds at once."""
-    if name in TARGETS:
-        return stack_class().act(lambda now: _change_all(now, TARGETS[name], wanted))
+    """Starts or stops a unit, and returns whether that succeeded. A target always succeeds, and does not wait for its services."""
+    if name.endswith(".target"):
+        return stack_class().act(lambda now: _change_target(now, name, wanted))
     if wanted == RUNNING:
+        _wait_while_stopping(name)
         return stack_class().act(lambda now: _start(now, name))
     stack_class().act(lambda now: _begin_stop(now, name))
-    while stack_class().look().unit(node_state.NODE, name)["state"] == STOPPING:
-        time.sleep(0.02)
+    _wait_while_stopping(name)
     return True
 
 
-def _change_all(now, prefix, wanted):
-    for name in [each for each in now.saved["units"][node_state.NODE] if each.startswith(prefix)]:
+def _wait_while_stopping(name):
+    while (entry := stack_class().look().unit(node_state.NODE, name))["state"] == STOPPING:
+        time.sleep(min(0.5, max(0.005, entry["endsAt"] - node_state.now())))
+
+
+def _change_target(now, target, wanted):
+    for name in (now.activate if wanted == RUNNING else now.deactivate)(node_state.NODE, target):
         (_start if wanted == RUNNING else _begin_stop)(now, name)
     return True
 
@@ -62,15 +65,17 @@ def _begin_stop(now, name):
     now.begin_stop(node_state.NODE, name)
 
 
-def reset_failed(names):
-    """Allows failed units to start again."""
-    def work(now):
-        for name in names:
-            entry = now.saved["units"][node_state.NODE].get(name)
-            if entry is not None and entry["state"] == FAILED:
-                entry.update({"state": STOPPED, "tries": 0})
+def _edit(names, edit):
+    stack_class().act(lambda now: [edit(entry) for name, entry in now.saved["units"][node_state.NODE].items() if name in names])
 
-    stack_class().act(work)
+
+def reset_failed(names):
+    """Clears the failure of these units, and their count of starts."""
+    _edit(names, lambda entry: entry.update({"state": STOPPED if entry["state"] == FAILED else entry["state"], "starts": []}))
+
+
+def set_enabled(names, enabled):
+    _edit(names, lambda entry: entry.update({"disabled": not enabled}))
 
 
 def processes():

@@ -13,8 +13,9 @@ RUNNING, STOPPING, STOPPED, FAILED = "running", "stopping", "stopped", "failed"
 UP_SECONDS = 86400
 # Shown processes have numbers that no process of the machine can have: a shell's own `kill` must not meet a stranger.
 FIRST_PID = 4200000
-# systemd gives up a unit that fails so often.
-MOST_STARTS = 3
+MAIN_TARGET = "multi-user.target"
+# How long a unit that a fault has broken runs before it crashes.
+CRASH_SECONDS = 2
 
 
 def path():
@@ -28,7 +29,7 @@ def begin(moment, unit_names):
         units[node] = {}
         for name in unit_names(node):
             pid += 1
-            units[node][name] = {"state": RUNNING, "since": moment - UP_SECONDS, "pid": pid, "tries": 0}
+            units[node][name] = {"state": RUNNING, "since": moment - UP_SECONDS, "pid": pid}
     return {
         "at": moment, "next": None, "seen": {}, "faults": {}, "lastPid": pid, "units": units,
         "nodes": {node: {"up": True, "bootedAt": None, "last": 0} for node in node_state.nodes()},
@@ -38,6 +39,8 @@ def begin(moment, unit_names):
 class Hosts:
     # From the boot of a host until a unit is started; the first prefix that fits.
     BOOT_SECONDS = (("", 2),)
+    # How often a unit may start in how many seconds, whoever starts it; the first prefix that fits.
+    START_LIMITS = (("", (5, 10)),)
 
     def __init__(self, saved):
         self.saved = saved
@@ -137,10 +140,53 @@ class Hosts:
             self.end(node, name, in_order=False)
 
     def _boot(self, node, moment):
-        self.node(node).update({"last": moment, "up": True, "bootedAt": self.at})
+        self.node(node).update({"last": moment, "up": True, "bootedAt": self.at, "stoppedTargets": []})
         for name, entry in self.saved["units"][node].items():
-            seconds = next(seconds for prefix, seconds in self.BOOT_SECONDS if name.startswith(prefix))
-            entry.update({"state": STOPPED, "tries": 0, "startsAt": self.at + node_state.imposed(seconds)})
+            entry.update({"state": STOPPED, "starts": []})
+            if not entry.get("disabled"):
+                entry["startsAt"] = self.at + node_state.imposed(by_prefix(self.BOOT_SECONDS, name))
+
+    # Targets
+
+    def target_of(self, name):
+        """Returns the target that wants a unit or another target."""
+        return MAIN_TARGET
+
+    def targets(self, node):
+        found = [self.target_of(name) for name in self.saved["units"][node]]
+        for target in found:
+            if target != MAIN_TARGET:
+                found.append(self.target_of(target))
+        return sorted(set(found))
+
+    def members(self, node, target):
+        return [name for name in [*self.targets(node), *self.saved["units"][node]] if name != target and self.target_of(name) == target]
+
+    def wanted_by(self, node, target):
+        return [name for name in self.members(node, target) if not self.saved["units"][node].get(name, {}).get("disabled")]
+
+    def is_active_target(self, node, target):
+        return target not in self.node(node).get("stoppedTargets", [])
+
+    def activate(self, node, target):
+        """Activates a target, and returns the services that start with it. systemd does not reach through an active target."""
+        self.node(node)["stoppedTargets"] = [each for each in self.node(node).get("stoppedTargets", []) if each != target]
+        found = []
+        for name in self.wanted_by(node, target):
+            if not name.endswith(".target"):
+                found.append(name)
+            elif not self.is_active_target(node, name):
+                found += self.activate(node, name)
+        return found
+
+    def deactivate(self, node, target):
+        """Deactivates a target, and returns the services that are part of it. Nothing is part of the main target."""
+        if self.is_active_target(node, target):
+            self.node(node).setdefault("stoppedTargets", []).append(target)
+        found = []
+        for name in self.members(node, target) if target != MAIN_TARGET else []:
+            found += self.deactivate(node, name) if name.endswith(".target") else [name]
+        return found
 
     # Units
 
@@ -153,14 +199,25 @@ class Hosts:
         entry.pop("startsAt", None)
         if entry["state"] == RUNNING:
             return True
-        if entry["tries"] >= MOST_STARTS:
+        most, seconds = by_prefix(self.START_LIMITS, name)
+        entry["starts"] = [moment for moment in entry.get("starts", []) if self.at - moment < node_state.imposed(seconds)]
+        if len(entry["starts"]) >= most:
+            entry.update({"state": FAILED, "since": self.at})
             return False
-        if self.is_broken(node, name):
-            entry.update({"state": FAILED, "since": self.at, "tries": MOST_STARTS, "broken": True})
-            return False
+        entry["starts"].append(self.at)
         self.saved["lastPid"] += 1
-        entry.update({"state": RUNNING, "since": self.at, "pid": self.saved["lastPid"]})
+        entry.update({"state": RUNNING, "since": self.at, "pid": self.saved["lastPid"], "broken": self.is_broken(node, name)})
         return True
+
+    def crash(self, node, name):
+        """Ends a unit's process, which systemd starts again up to the unit's limit."""
+        self.end(node, name, in_order=False)
+        self.start(node, name)
+
+    def add_unit(self, node, name):
+        self.saved["units"][node][name] = {"state": STOPPED, "since": self.at, "pid": 0}
+        if self.node(node)["up"]:
+            self.start(node, name)
 
     def begin_stop(self, node, name):
         entry = self.unit(node, name)
@@ -182,7 +239,7 @@ class Hosts:
         return "root", ["/usr/bin/" + name]
 
     def is_broken(self, node, name):
-        """Whether a fault keeps the unit from starting."""
+        """Whether a fault makes the unit crash soon after each start. `systemctl start` succeeds all the same."""
         return False
 
     def _unit_step(self, node, name, entry):
@@ -192,9 +249,19 @@ class Hosts:
         if "startsAt" in entry and self.is_due(entry["startsAt"]):
             self.start(node, name)
             return True
-        if entry.get("broken") and not self.is_broken(node, name):
+        if not entry.get("broken"):
+            return False
+        if not self.is_broken(node, name):
             # The end of the fault stands for a repair, which includes a start.
-            del entry["broken"]
-            entry["tries"] = 0
-            return self.node(node)["up"] and self.start(node, name)
+            entry.update({"broken": False, "starts": []})
+            if self.node(node)["up"] and entry["state"] == FAILED:
+                self.start(node, name)
+            return True
+        if entry["state"] == RUNNING and self.reached(entry["since"], CRASH_SECONDS):
+            self.crash(node, name)
+            return True
         return False
+
+
+def by_prefix(table, name):
+    return next(value for prefix, value in table if name.startswith(prefix))

@@ -1,7 +1,7 @@
-"""systemctl, version 252: status, is-active, show, list-unit-files, start, stop, restart, reset-failed.
+"""systemctl, version 252: status, is-active, is-enabled, show, the lists, start, stop, restart, reset-failed, enable, disable.
 
 Copies the recorded outputs sysd-*: exit codes 0, 3 and 4, `is-active` with several units, `show -p`, the head of `status`.
-A pattern matches only loaded units, so it misses inactive ones (recorded on hosts of Ceph).
+Without --all, a pattern misses inactive units (recorded on hosts of Ceph). Even with it, it misses one that no target wants.
 """
 import os
 import sys
@@ -37,22 +37,28 @@ def full(unit):
     return unit if unit.endswith(".target") else bare(unit) + ".service"
 
 
-def resolve_units(units):
+def resolve_units(units, everything):
     found = []
     for unit in units:
         if any(mark in unit for mark in "*?["):
             import fnmatch
 
-            found += [name for name in services.declared() if fnmatch.fnmatchcase(full(name), unit) and state_of(name)[0] != "inactive"]
+            found += [name for name in loaded(everything) if fnmatch.fnmatchcase(full(name), unit) and name not in found]
         else:
             found.append(unit)
     return found
+
+
+def loaded(everything):
+    return [name for name, entry in services.declared().items() if entry["state"] != services.STOPPED or (everything and not entry.get("disabled"))]
 
 
 def state_of(unit):
     if bare(unit) == brokers.NAME and services.state(brokers.NAME) == services.WAITING:
         # It waits in its main process, not in a check before it.
         return "activating", "start"
+    if unit.endswith(".target") and services.is_running(unit):
+        return "active", "active"
     return SHOWN.get(services.state(bare(unit)), ("inactive", "dead"))
 
 
@@ -103,7 +109,7 @@ def is_active(units, quiet):
     return 0 if "active" in answers else 3
 
 
-def show(units, properties):
+def show(units, properties, only_values):
     for number, unit in enumerate(units):
         if number:
             print()
@@ -111,40 +117,59 @@ def show(units, properties):
         active, sub = state_of(unit)
         values = {
             "MainPID": str(entry["pid"]) if entry and has_process(active) else "0", "Result": "exit-code" if active == "failed" else "success",
-            "Id": full(unit), "Description": bare(unit), "LoadState": "loaded" if entry else "not-found", "ActiveState": active, "SubState": sub,
-            "UnitFileState": "enabled" if entry else "",
+            "Id": full(unit), "Wants": " ".join(map(full, (entry or {}).get("wants", []))),
+            "Description": bare(unit), "LoadState": "loaded" if entry else "not-found", "ActiveState": active, "SubState": sub,
+            "UnitFileState": file_state(entry) if entry else "",
         }
         # In systemd's own order, whatever the order of the question.
         for name, value in values.items():
-            if not properties or name in properties:
-                print("%s=%s" % (name, value))
+            if name in properties or (not properties and (value or name != "Wants")):
+                print(value if only_values else "%s=%s" % (name, value))
     return 0
 
 
+def file_state(entry):
+    return "disabled" if entry.get("disabled") else "enabled"
+
+
+def is_enabled(units, quiet):
+    entries = [services.declared().get(bare(unit)) for unit in units]
+    if None in entries:
+        return fail("Failed to get unit file state for %s: No such file or directory\n" % full(units[entries.index(None)]))
+    if not quiet:
+        print("\n".join(map(file_state, entries)))
+    return 0 if "enabled" in map(file_state, entries) else 1
+
+
 def list_unit_files(legend):
-    names = sorted(full(name) for name in services.declared())
+    names = {full(name) for name in services.declared()}
+    if node_state.has_plain_hosts():
+        # An instance has no file of its own.
+        names = {name.partition("@")[0] + "@.service" if "@" in name else name for name in names}
     width = max(len(name) for name in names)
     if legend:
         print("%s STATE   PRESET" % "UNIT FILE".ljust(width))
-    for name in names:
+    for name in sorted(names):
         print("%s enabled enabled" % name.ljust(width))
     if legend:
         print("\n%d unit files listed." % len(names))
     return 0
 
 
-def list_units(legend, everything, asked):
+def list_units(options, asked):
     rows = []
-    for name in sorted(services.declared()):
-        active, sub = state_of(name)
-        if (everything or active != "inactive") and (asked is None or name in asked):
-            rows.append((full(name), "loaded", active, sub, name))
+    for name in sorted(loaded(options.everything), key=full):
+        row = (full(name), "loaded", *state_of(name), name)
+        is_of_type = not options.types or row[0].rpartition(".")[2] in options.types
+        if is_of_type and (not options.states or set(row[1:4]) & set(options.states)) and (asked is None or name in asked):
+            rows.append(row)
     widths = [max([len(row[i]) for row in rows] + [4]) for i in range(4)]
-    if legend:
-        print("  " + " ".join(head.ljust(widths[i]) for i, head in enumerate(("UNIT", "LOAD", "ACTIVE", "SUB"))) + " DESCRIPTION")
+    is_plain = "--plain" in options.flags
+    if options.legend:
+        print(("" if is_plain else "  ") + " ".join(head.ljust(widths[i]) for i, head in enumerate(("UNIT", "LOAD", "ACTIVE", "SUB"))) + " DESCRIPTION")
     for row in rows:
-        mark = DOT["active"] if row[2] == "failed" else " "
-        print(mark + " " + " ".join(row[i].ljust(widths[i]) for i in range(4)) + " " + row[4])
+        mark = "" if is_plain else DOT["active"] + " " if row[2] == "failed" else "  "
+        print(mark + " ".join(row[i].ljust(widths[i]) for i in range(4)) + " " + row[4])
     return 0
 
 
@@ -170,59 +195,60 @@ def act(action, units, waits):
     return code
 
 
+class Options:
+    def __init__(self, arguments):
+        self.words, self.flags, self.properties, self.types, self.states = [], [], [], [], []
+        lists = {"-p": self.properties, "--property": self.properties, "-t": self.types, "--type": self.types, "--state": self.states, "-n": [], "-o": []}
+        remaining = iter(arguments)
+        for argument in remaining:
+            name, _, value = argument.partition("=") if argument.startswith("--") else (argument[:2], "", argument[2:])
+            if name in lists:
+                lists[name] += (value or next(remaining, "")).split(",")
+            else:
+                (self.flags if argument.startswith("-") else self.words).append(argument)
+        if "--failed" in self.flags:
+            self.states.append("failed")
+        self.legend = not self.has("--no-legend", "--legend=false")
+        self.everything = self.has("--all", "-a") or bool(self.states)
+
+    def has(self, *flags):
+        return any(flag in self.flags for flag in flags)
+
+
 def main(program, arguments):
-    properties = []
-    words = []
-    legend = True
-    everything = False
-    remaining = iter(arguments)
-    for argument in remaining:
-        if argument in ("-p", "--property"):
-            properties += next(remaining).split(",")
-        elif argument.startswith("--property="):
-            properties += argument[11:].split(",")
-        elif argument.startswith("-p") and not argument.startswith("--"):
-            properties += argument[2:].split(",")
-        elif argument == "--no-legend" or argument == "--legend=false":
-            legend = False
-        elif argument in ("--all", "-a"):
-            everything = True
-        elif argument in ("-t", "-n", "-o"):
-            next(remaining, None)
-        elif argument == "--version":
-            print("systemd 252 (252.39-1~deb12u2)")
-            return 0
-        elif not argument.startswith("-"):
-            words.append(argument)
-    return run_action(words, properties, legend, everything, arguments)
-
-
-def run_action(words, properties, legend, everything, arguments):
-    action, units = (words[0], words[1:]) if words else ("list-units", [])
-    units = resolve_units(units)
-    if action == "is-active":
-        return is_active(units, "--quiet" in arguments or "-q" in arguments)
-    if action == "reset-failed" and node_state.has_plain_hosts():
-        import host_units
-
-        host_units.reset_failed([bare(unit) for unit in units])
+    options = Options(arguments)
+    if options.has("--version"):
+        print("systemd 252 (252.39-1~deb12u2)")
         return 0
-    if action == "is-failed":
-        return is_failed(units)
-    if action == "status":
-        return status(units)
-    if action == "show":
-        return show(units, properties)
-    if action == "list-unit-files":
-        return list_unit_files(legend)
-    if action == "list-units":
-        return list_units(legend, everything, [bare(unit) for unit in units] if words[1:] else None)
-    if action == "is-system-running":
-        print("running")
-        return 0
+    action, *named = options.words or ["list-units"]
+    units = resolve_units(named, options.everything)
+    if action in ("reset-failed", "enable", "disable") and node_state.has_plain_hosts():
+        return change_settings(action, [bare(unit) for unit in units] if named else list(services.declared()), options)
     if action in ("start", "stop", "restart"):
-        return act(action, units, "--no-block" not in arguments)
-    return fail("systemctl: %s: refused on a pretended node\n" % action)
+        return act(action, units, not options.has("--no-block"))
+    queries = {
+        "is-active": lambda: is_active(units, options.has("--quiet", "-q")),
+        "is-enabled": lambda: is_enabled(units, options.has("--quiet", "-q")),
+        "is-failed": lambda: is_failed(units),
+        "is-system-running": lambda: print("running"),
+        "status": lambda: status(units),
+        "show": lambda: show(units, options.properties, options.has("--value")),
+        "list-unit-files": lambda: list_unit_files(options.legend),
+        "list-units": lambda: list_units(options, [bare(unit) for unit in units] if named else None),
+    }
+    return queries[action]() if action in queries else fail("systemctl: %s: refused on a pretended node\n" % action)
+
+
+def change_settings(action, names, options):
+    import host_units
+
+    if action == "reset-failed":
+        host_units.reset_failed(names)
+        return 0
+    if not options.words[1:]:
+        return fail("Too few arguments.\n")
+    host_units.set_enabled(names, action == "enable")
+    return act("start" if action == "enable" else "stop", names, True) if options.has("--now") else 0
 
 
 def is_failed(units):

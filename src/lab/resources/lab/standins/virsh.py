@@ -198,6 +198,10 @@ ON_A_DOMAIN = {"dominfo": dominfo, "shutdown": shutdown, "destroy": destroy, "st
 
 
 def main(program, arguments):
+    if node_state.has_plain_hosts():
+        import host_tools
+
+        return host_tools.main(program, arguments)
     uri = "qemu:///system"
     rest = list(arguments)
     while rest and rest[0].startswith("-"):

@@ -103,7 +103,12 @@ final class Launcher implements AutoCloseable {
      * @param confined whether the kernel keeps the command from the machine's programs and files
      */
     long start(
-            List<String> command, boolean confined, Map<String, String> environment, Path directory, List<Path> pipes, Watcher watcher) {
+            List<String> command,
+            boolean confined,
+            Map<String, String> environment,
+            Path directory,
+            List<Path> pipes,
+            Watcher watcher) {
         long id = ids.incrementAndGet();
         watchers.put(id, watcher);
         ObjectNode job = JSON.createObjectNode().put("id", id).put("cwd", directory.toString());

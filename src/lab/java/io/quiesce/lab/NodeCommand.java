@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.regex.Pattern;
 import org.apache.sshd.server.Environment;
 import org.apache.sshd.server.ExitCallback;
 import org.apache.sshd.server.Signal;
@@ -37,15 +36,14 @@ final class NodeCommand implements Command, Launcher.Watcher {
     private static final Logger log = LoggerFactory.getLogger(NodeCommand.class);
     private static final int CHUNK_BYTES = 32 * 1024;
 
-    /** The folders of PostgreSQL and Python. They are cut from commands, so that the node's programs run. */
-    private static final Pattern OUT_OF_PATH = Pattern.compile(
-            "/usr/lib/postgresql/15/bin/|(?<![a-zA-Z./!])(?<!\\\\0041)(?:/usr(?:/local)?)?/bin/(?=python3(?![\\w.-]))");
+    /** Debian's PostgreSQL folder. It is cut from commands, so that the node's programs run, not this machine's. */
+    private static final String OUT_OF_PATH = "/usr/lib/postgresql/15/bin/";
 
     /**
      * Marks a command that runs a script. Other commands are not confined: after a restart of the lab, {@code ps} could
      * no longer find those that still run.
      */
-    private static final String SCRIPT_MARK = "QUIESCE_NODES";
+    private static final String SCRIPT_MARK = "quiesce_script=";
 
     private final LabNode node;
     private final String line;
@@ -68,7 +66,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
 
     NodeCommand(LabNode node, String line, CommandChannel channel, Launcher launcher, Executor threads) {
         this.node = node;
-        this.line = OUT_OF_PATH.matcher(line).replaceAll("");
+        this.line = line.replace(OUT_OF_PATH, "");
         this.unescapedLine = Unescaped.line(line);
         this.channel = channel;
         this.launcher = launcher;
@@ -123,7 +121,12 @@ final class NodeCommand implements Command, Launcher.Watcher {
             processErr = new FileInputStream(pipes.get(2).toFile());
             synchronized (this) {
                 id = launcher.start(
-                        List.of("/bin/sh", "-c", line), line.contains(SCRIPT_MARK), node.environment(), node.home(), List.copyOf(pipes), this);
+                        List.of("/bin/sh", "-c", line),
+                        line.contains(SCRIPT_MARK),
+                        node.environment(),
+                        node.home(),
+                        List.copyOf(pipes),
+                        this);
             }
         } catch (IOException | LabFailure e) {
             failed(String.valueOf(e.getMessage()));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(WhenTheLabChanges.class)
 class ConfinedScriptsIT {
 
-    private static final String AS_SCRIPT = "export QUIESCE_NODES=ce-1; ";
+    private static final String AS_SCRIPT = "quiesce_script=; ";
     private static final String ASK_FOR_LANDLOCK = "import ctypes; exit(ctypes.CDLL(None).syscall(444, 0, 0, 1) < 1)";
 
     @TempDir
@@ -40,7 +40,9 @@ class ConfinedScriptsIT {
         lab = Lab.start(directory.resolve("lab"), new LabOptions(0.05));
         client = new SSHClient();
         client.loadKnownHosts(lab.knownHosts().toFile());
-        client.connect("127.0.0.1", lab.cluster("ceph-lab").orElseThrow().node("ce-1").orElseThrow().port());
+        client.connect(
+                "127.0.0.1",
+                lab.cluster("ceph-lab").orElseThrow().node("ce-1").orElseThrow().port());
         client.authPublickey("root", lab.directory().resolve("identity").toString());
     }
 
@@ -85,7 +87,7 @@ class ConfinedScriptsIT {
                 """
                 d=$(mktemp -d) && echo 'say() { echo "$@"; }' > "$d/lib.sh" && mv "$d/lib.sh" . && . ./lib.sh
                 say $(ceph health 2>/dev/null) $(cat /etc/hostname | awk '{ print $1 }') $(date -d @0 +%Y) > /dev/stdout
-                /usr/bin/python3 -c 'print(open("/etc/hostname").read().strip())'
+                python3 -c 'print(open("/etc/hostname").read().strip())'
                 rm -r "$d"; ls /tmp
                 """;
 

@@ -3,6 +3,9 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
@@ -37,6 +40,14 @@ class CephTest {
 
     private void awaitClean() {
         awaitUntil(() -> lab.output("ce-2", "ceph pg stat").startsWith(CLEAN));
+    }
+
+    private JsonNode json(String command) throws JsonProcessingException {
+        return new ObjectMapper().readTree(lab.output("ce-1", "ceph " + command + " -f json"));
+    }
+
+    private void awaitMds(String stat) {
+        awaitUntil(() -> lab.output("ce-1", "ceph mds stat").equals(stat + "\n"));
     }
 
     @Test
@@ -74,6 +85,9 @@ class CephTest {
         assertThat(lab.exitCode("ce-1", "timeout 1 ceph osd ok-to-stop 0")).isEqualTo(124);
         assertThat(lab.output("ce-1", "ceph osd stat")).startsWith("5 osds: 5 up");
         awaitUntil(() -> lab.output("ce-1", "ceph health").equals("HEALTH_WARN no active mgr\n"));
+
+        lab.on("ce-4", STOP_OSDS);
+        assertThat(lab.output("ce-1", "ceph status")).as("the last report").contains("33 active+clean");
     }
 
     @Test
@@ -98,9 +112,11 @@ class CephTest {
                     .isEqualTo(new Answer(0, "", ""));
         }
         assertThat(lab.output("ce-1", "ceph osd stat")).startsWith("5 osds: 1 up");
+        assertThat(lab.output("ce-1", "ceph pg stat")).contains("stale+peering", " 3 active+clean");
+        assertThat(lab.exitCode("ce-1", "timeout 1 ceph tell osd.0 version")).isEqualTo(124);
 
         for (String host : new String[] {"ce-4", "ce-3", "ce-2", "ce-1"}) {
-            assertThat(lab.exitCode(host, "systemctl start ceph.target")).isZero();
+            assertThat(lab.exitCode(host, "systemctl start ceph-osd.target")).isZero();
         }
         awaitClean();
     }
@@ -112,13 +128,13 @@ class CephTest {
         fast.on("ce-2", STOP_MONITORS);
         fast.on("ce-4", "systemctl stop ceph-osd@3; systemctl start ceph-osd@3");
         awaitUntil(() -> fast.output("ce-4", "systemctl is-active ceph-osd@3").equals("failed\n"));
-        fast.on("ce-1", "systemctl start ceph.target");
+        lab.on("ce-1", "systemctl start ceph-mon.target");
 
-        assertThat(fast.on("ce-4", "systemctl start ceph-osd.target; systemctl is-active ceph-osd@3"))
+        assertThat(lab.on("ce-4", "systemctl start ceph-osd.target; systemctl is-active ceph-osd@3"))
                 .isEqualTo(new Answer(3, "failed\n", ""));
-        assertThat(fast.on("ce-4", "systemctl start ceph-osd@3").err())
+        assertThat(lab.on("ce-4", "systemctl start ceph-osd@3").err())
                 .startsWith("Job for ceph-osd@3.service failed because the control process exited with error code.");
-        assertThat(fast.exitCode("ce-4", "systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target"))
+        assertThat(lab.exitCode("ce-4", "systemctl reset-failed 'ceph-osd@*'; systemctl start ceph-osd.target"))
                 .isZero();
         awaitClean();
     }
@@ -203,11 +219,139 @@ class CephTest {
         assertThat(lab.output("ce-1", "ceph health detail"))
                 .contains("pg 2.c is active+undersized+degraded, acting [3,0]");
         lab.faults("ce-3", "{\"osd-stays-down\": {\"osd\": \"2\"}}");
-        lab.on("ce-3", STOP_OSDS + "; systemctl reset-failed 'ceph-osd@*'; systemctl start ceph.target");
-        assertThat(lab.output("ce-3", "systemctl is-active ceph-osd@2")).isEqualTo("failed\n");
+        lab.on("ce-3", STOP_OSDS + "; systemctl reset-failed 'ceph-osd@*'; systemctl start ceph-osd.target");
+        awaitUntil(() -> lab.output("ce-3", "systemctl is-active ceph-osd@2").equals("failed\n"));
 
         lab.faults("ce-3", "{}");
 
         awaitClean();
+    }
+
+    @Test
+    void aStartDoesNotReachThroughAnActiveTarget() {
+        String state = "; systemctl is-active ceph-osd@3";
+
+        assertThat(lab.output("ce-4", STOP_OSDS + "; systemctl start ceph.target" + state))
+                .isEqualTo("inactive\n");
+        assertThat(lab.output("ce-4", "systemctl start 'ceph-osd@*'" + state)).isEqualTo("inactive\n");
+        assertThat(lab.output("ce-4", "systemctl show --all --property=Id,ActiveState 'ceph*@3.service'"))
+                .isEqualTo("Id=ceph-osd@3.service\nActiveState=inactive\n");
+        assertThat(lab.output("ce-4", "systemctl start ceph-osd.target" + state))
+                .isEqualTo("active\n");
+        assertThat(lab.output(
+                        "ce-4", "systemctl stop ceph.target; " + STOP_OSDS + "; systemctl start ceph.target" + state))
+                .isEqualTo("active\n");
+    }
+
+    @Test
+    void theStopOfATargetDoesNotWait() {
+        assertThat(lab.atPace(100).on("ce-4", "systemctl stop ceph-osd.target; systemctl is-active 'ceph-osd@*'"))
+                .isEqualTo(new Answer(3, "deactivating\ndeactivating\n", ""));
+    }
+
+    @Test
+    void aManagerMayStartThreeTimesInHalfAnHour() {
+        String restart = "systemctl restart ceph-mgr@ce-3 2>/dev/null; echo $?; ";
+
+        assertThat(lab.output("ce-3", restart.repeat(4) + "systemctl reset-failed ceph-mgr@ce-3; " + restart))
+                .isEqualTo("0\n0\n0\n1\n0\n");
+    }
+
+    @Test
+    void crushKnowsOnlyTheShortNameButAFlagByOsdNeedsNone() throws Exception {
+        lab.faults("ce-4", "{\"full-domain-name\": {}}");
+        assertThat(lab.output("ce-4", "hostname; hostname -s")).isEqualTo("ce-4.lab.example\nce-4\n");
+        assertThat(json("node ls").path("osd").path("ce-4.lab.example")).hasToString("[3,4]");
+
+        assertThat(lab.exitCode("ce-1", "ceph osd set-group noout ce-4.lab.example"))
+                .isEqualTo(22);
+        assertThat(lab.exitCode("ce-1", "ceph osd ls-tree ce-4.lab.example")).isEqualTo(2);
+        assertThat(lab.exitCode("ce-1", "ceph osd set-group noout osd.99")).isZero();
+        assertThat(lab.exitCode("ce-1", "ceph osd set-group noout osd.3 osd.4")).isZero();
+
+        JsonNode map = json("osd dump");
+        assertThat(map.at("/osds/3/state")).hasToString("[\"exists\",\"noout\",\"up\"]");
+        assertThat(map.path("crush_node_flags")).isEmpty();
+        assertThat(json("health").path("checks").has("OSD_FLAGS")).isTrue();
+    }
+
+    @Test
+    void anOsdThatBootsGetsANewEpoch() throws Exception {
+        int before = json("osd dump").path("epoch").asInt();
+
+        lab.on("ce-4", "systemctl restart ceph-osd@3");
+        awaitClean();
+
+        JsonNode map = json("osd dump");
+        int upFrom = map.at("/osds/3/up_from").asInt();
+        assertThat(upFrom).isGreaterThan(before).isEqualTo(map.path("epoch").asInt());
+        assertThat(map.at("/osds/4/up_from").asInt()).isLessThan(before);
+        assertThat(json("pg dump pgs").at("/pg_stats/0/reported_epoch").asInt()).isEqualTo(upFrom);
+    }
+
+    @Test
+    void aDeadOsdIsDownAndOutWhileTheHealthIsGood() throws Exception {
+        lab.faults("ce-4", "{\"osd-dead\": {}}");
+        assertThat(lab.output("ce-1", "ceph health; ceph pg stat")).startsWith("HEALTH_OK\n" + CLEAN);
+
+        assertThat(lab.exitCode("ce-4", "systemctl start ceph-osd@4")).isZero();
+
+        awaitUntil(() -> lab.output("ce-4", "systemctl is-active ceph-osd@4").equals("failed\n"));
+        assertThat(json("osd stat").toString()).contains("\"num_osds\":5,\"num_up_osds\":4", "\"num_in_osds\":4");
+    }
+
+    /** The texts are those of the recording. */
+    @Test
+    void aFileSystemGoesDownInOrderOrFails() {
+        lab.faults("ce-4", "{\"cephfs\": {}}");
+        awaitMds("share:1 {0=ce-4=up:active}");
+        assertThat(lab.exitCode("ce-1", "ceph mds ok-to-stop ce-4")).isEqualTo(16);
+
+        assertThat(lab.on("ce-1", "ceph fs set share down true").err()).isEqualTo("share marked down. \n");
+        awaitMds("share:0 1 up:standby");
+        assertThat(lab.output("ce-1", "ceph health")).isEqualTo("HEALTH_OK\n");
+        assertThat(lab.on("ce-1", "ceph fs set share down false").err()).isEqualTo("share marked up, max_mds = 1\n");
+        awaitMds("share:1 {0=ce-4=up:active}");
+
+        assertThat(lab.output("ce-1", "ceph fs fail share; ceph mds stat; ceph health"))
+                .isEqualTo(
+                        "share:0/1 1 up:standby, 1 failed\nHEALTH_ERR 1 filesystem is degraded; 1 filesystem is offline\n");
+        assertThat(lab.on("ce-1", "ceph fs fail nosuch"))
+                .isEqualTo(new Answer(2, "", "Error ENOENT: Filesystem not found: 'nosuch'\n"));
+    }
+
+    @Test
+    void fromFiveRanksOnOnlyTheDumpHasNames() throws Exception {
+        lab.faults("ce-4", "{\"cephfs\": {\"ranks\": 5}}");
+        awaitMds("share:5 5 up:active");
+        lab.faults("ce-3", "{\"cephfs\": {}}");
+        lab.faults("ce-c1", "{\"cephfs-client\": {}}");
+
+        awaitMds("share:5 1 up:standby 5 up:active");
+        assertThat(json("fs dump").at("/filesystems/0/mdsmap/info").findValuesAsText("name"))
+                .hasSize(5);
+        assertThat(json("tell mds.ce-4 session ls").findValuesAsText("hostname"))
+                .containsExactly("ce-c1", "ce-1");
+    }
+
+    @Test
+    void aGatewayLooksLikeEightClients() throws Exception {
+        lab.faults("ce-2", "{\"gateway\": {}}");
+
+        assertThat(lab.output("ce-1", "ceph tell 'osd.*' dump_watchers | grep -c notify"))
+                .isEqualTo("8\n");
+        assertThat(json("status").at("/servicemap/services/rgw").findValuesAsText("hostname"))
+                .containsExactly("ce-2");
+    }
+
+    @Test
+    void onlyAHostWithTheAdminKeyReadsTheKeyStore() {
+        lab.faults("ce-2", "{\"only-admin-key\": {}}");
+
+        assertThat(lab.on("ce-1", "ceph config-key set a/b c=1").err()).contains("[errno 2]");
+        assertThat(lab.output("ce-2", "ceph config-key set a/b c=2; ceph config-key dump a/ -f json"))
+                .isEqualTo("\n{\"a/b\":\"c=2\"}\n");
+        assertThat(lab.exitCode("ce-2", "ceph config-key rm a/b; ceph config-key get a/b"))
+                .isEqualTo(2);
     }
 }

@@ -49,7 +49,8 @@ class Python3Test {
 
     @Test
     void importsFilesBesideTheScriptEvenIfTheLabHasModulesOfTheirNames() {
-        String script = "import hosts, paths\nprint(hosts.NAME, paths.NAME, float(open('/proc/uptime').read().split()[0]))";
+        String script =
+                "import hosts, paths\nprint(hosts.NAME, paths.NAME, float(open('/proc/uptime').read().split()[0]))";
 
         Answer answer = lab.on(
                 "db-1",
