@@ -167,8 +167,9 @@ class ProcessModelTest {
         Set<String> phases =
                 all(Process.class).stream().map(Process::getId).collect(Collectors.toCollection(TreeSet::new));
         phases.removeAll(startable);
-        // the guide to writing runbooks calls this phase
+        // the guide to writing runbooks calls these phases
         phases.remove("run-command");
+        phases.remove("run-check");
 
         assertThat(calledProcesses()).containsAll(phases);
         assertThat(calledProcesses().stream().filter(startable::contains))

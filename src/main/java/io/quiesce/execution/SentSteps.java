@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
@@ -47,6 +48,18 @@ public final class SentSteps {
             }
         }
         return sent;
+    }
+
+    /** Returns the ids of the calls that led to a piece of work, then the id of its step. */
+    public List<String> pathOf(String workId) {
+        return jdbc
+                .sql("select instance_id, step from work where id = ?")
+                .param(workId)
+                .query((row, index) -> List.of(row.getString(1), row.getString(2)))
+                .list()
+                .stream()
+                .flatMap(work -> Stream.concat(callsTo(work.get(0)).stream(), Stream.of(work.get(1))))
+                .toList();
     }
 
     /** Returns the ids of the call activities that led to a process instance, outermost first. */

@@ -4,16 +4,19 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.CheckResult.Item;
 import io.quiesce.plan.CheckStatus;
+import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remedy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +33,7 @@ public record CheckOutput(String name, Cluster cluster) {
     static final int MAX_SENTENCE = 500;
     static final int MAX_OUTPUT = 4000;
 
+    private static final int MAX_NAMED = 5;
     private static final Pattern FIELD = Pattern.compile("(object|node|remedy|advice):.*");
     private static final Pattern REMEDY = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,254}( \\S+)?");
 
@@ -78,6 +82,20 @@ public record CheckOutput(String name, Cluster cluster) {
                 advice(lines).orElse(null),
                 output,
                 isCut);
+    }
+
+    /** @param answers of the one node that answered for the cluster, or of all that were asked in vain; not empty */
+    public CheckResult ofCluster(Map<Target, CommandResult> answers) {
+        List<CheckResult> each = answers.entrySet().stream()
+                .map(answer -> read(cluster.name(), answer.getKey().node(), answer.getValue()))
+                .toList();
+        if (each.size() == 1) {
+            return each.get(0);
+        }
+        String nodes =
+                Naming.firstFew(answers.keySet().stream().map(Target::node).toList(), MAX_NAMED);
+        String reasons = each.stream().map(CheckResult::sentence).collect(Collectors.joining("\n"));
+        return unknown(cluster.name(), "None of %s could answer.".formatted(nodes), cut(reasons, MAX_OUTPUT));
     }
 
     private CheckResult unknown(String subject, String why, String output) {

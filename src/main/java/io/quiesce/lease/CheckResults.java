@@ -39,7 +39,7 @@ public final class CheckResults {
         results.stream()
                 .collect(groupingBy(CheckResult::name, LinkedHashMap::new, toList()))
                 .forEach((name, ofName) ->
-                        keep(runId, new RecordedCheck(name, name, CheckOrder.OF_JAVA_STEP, "", now, ofName)));
+                        keep(runId, new RecordedCheck(name, name, CheckOrder.WITHOUT_COMMAND, "", now, ofName)));
     }
 
     public void keep(String runId, RecordedCheck check) {

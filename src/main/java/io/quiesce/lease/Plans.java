@@ -58,6 +58,13 @@ public final class Plans {
         }
     }
 
+    /** Changes a plan that nobody has approved yet. It keeps its age. */
+    public void amend(String runId, String hash, String body) {
+        transcript.write(() -> jdbc.sql("update plan set hash = ?, body = ? where root_id = ? and approved_by is null")
+                .params(hash, body, runId)
+                .update());
+    }
+
     public Optional<StoredPlan> of(String runId) {
         return jdbc.sql("select * from plan where root_id = ?")
                 .param(runId)

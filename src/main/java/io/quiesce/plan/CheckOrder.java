@@ -10,13 +10,13 @@ import java.util.Optional;
  *
  * @param nodes the node selector
  * @param asksEvery whether each node gives a result of its own; otherwise the first that answers speaks for the cluster
- * @param command the line with its placeholders; empty for a check that a Java step makes
+ * @param command the line with its placeholders; empty if there is nothing to repeat, as for a Java step
  * @param worst the most severe effect that a result can have
  */
 public record CheckOrder(
         String nodes, boolean asksEvery, String command, Duration within, boolean unknownWarns, FindingSeverity worst) {
 
-    public static final CheckOrder OF_JAVA_STEP =
+    public static final CheckOrder WITHOUT_COMMAND =
             new CheckOrder("", false, "", Duration.ZERO, false, FindingSeverity.BLOCKS);
 
     /** Returns the effect of a status on the run; empty for OK. */

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The latest results of one check of a run.
  *
  * @param id tells the check from the others of its run
- * @param line the command with its values filled in; empty for a check that a Java step makes
+ * @param line the command with its values filled in; empty if the order has none
  * @param results one for each subject
  */
 public record RecordedCheck(
@@ -16,6 +16,16 @@ public record RecordedCheck(
 
     public RecordedCheck {
         results = List.copyOf(results);
+    }
+
+    /** Returns a copy for the state of a cluster, in which a result that would not block a plan is a warning. */
+    public RecordedCheck asState() {
+        List<CheckResult> capped = results.stream()
+                .map(result -> result.status() == CheckStatus.OK || has(result, FindingSeverity.BLOCKS)
+                        ? result
+                        : result.with(CheckStatus.WARNING))
+                .toList();
+        return new RecordedCheck(id, name, order, line, checkedAt, capped);
     }
 
     /** Returns a finding for each result that is not OK. */

@@ -2,11 +2,13 @@ package io.quiesce.runbooks;
 
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Step;
+import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
 import io.quiesce.runbooks.questions.DecisionCheck;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runbooks.refusals.RequestRefused;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.StepReference;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Question;
@@ -44,6 +46,7 @@ import org.springframework.stereotype.Component;
  *   <li>A service task whose delegate is a {@link Step} becomes a wait state.
  *   <li>A user task with the property {@code choices} gets its answer checked and kept.
  *   <li>A read-only run stops at any user task, which is never created.
+ *   <li>The results of checks join the plan when a run reaches its approval.
  *   <li>An end with the property {@code sets} sets that variable; an end of a run sets {@code outcome} to its own id.
  *   <li>A process that is not for Tasklist is a phase: it can be called, but not started by itself.
  *   <li>Each sequence flow taken is written to the transcript.
@@ -126,6 +129,10 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         if (properties.containsKey("choices")) {
             Choices choices = Choices.of(activity.getId(), properties);
             AskedQuestion.keep(activity, element.attributeNS(BpmnParse.CAMUNDA_BPMN_EXTENSIONS_NS, "formRef"), choices);
+            if (choices.allowed().contains(DrawnQuestion.APPROVE)) {
+                activity.addBuiltInListener(
+                        ExecutionListener.EVENTNAME_START, new CompletePlan(() -> beans.getBean(PlanCompletion.class)));
+            }
             TaskDefinition definition = asking.getTaskDefinition();
             definition.addBuiltInTaskListener(
                     TaskListener.EVENTNAME_CREATE, task -> decisions.getObject().opened((TaskEntity) task));

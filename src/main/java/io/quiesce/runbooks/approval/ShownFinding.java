@@ -2,6 +2,7 @@ package io.quiesce.runbooks.approval;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,10 @@ public record ShownFinding(String severity, String importance, String subject, S
                 };
         String severity = finding.severity().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         return new ShownFinding(severity, importance, finding.subject(), finding.text(), finding.code());
+    }
+
+    FindingSeverity effect() {
+        return FindingSeverity.valueOf(severity.toUpperCase(Locale.ROOT).replace(' ', '_'));
     }
 
     ShownFinding abridged() {

@@ -3,7 +3,10 @@ package io.quiesce.runbooks.approval;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
+import io.quiesce.plan.CheckCode;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.RecordedCheck;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +22,19 @@ public final class StoredView {
     private static final String SUBJECT = "the plan of a run";
 
     /** For each list, the column in which a form's table says that it was cut. */
-    private static final Map<String, String> NOTICE_COLUMNS =
-            Map.of("steps", "what", "findings", "text", "vms", "name", "volumes", "volume", "changes", "what");
+    private static final Map<String, String> NOTICE_COLUMNS = Map.of(
+            "steps",
+            "what",
+            "findings",
+            "text",
+            "vms",
+            "name",
+            "volumes",
+            "volume",
+            "changes",
+            "what",
+            "checks",
+            "sentence");
 
     private final ObjectNode json;
 
@@ -47,6 +61,24 @@ public final class StoredView {
     /** Adds how the plan differs from the one that {@code agreedBy} approved. */
     public StoredView withChanges(String agreedBy, List<PlanChange> changes) {
         return new StoredView(whole().put("agreedBy", agreedBy).set("changes", Json.treeOf(changes)));
+    }
+
+    /** Replaces the checks. Their findings join the others, because released forms and programs know only those. */
+    public StoredView withChecks(List<RecordedCheck> checks, String hash) {
+        Stream<ShownFinding> others = Stream.of(Json.read(SUBJECT, json.path("findings"), ShownFinding[].class))
+                .filter(finding -> !CheckCode.includes(finding.code()));
+        Stream<ShownFinding> ofChecks =
+                checks.stream().flatMap(check -> check.findings().stream()).map(ShownFinding::of);
+        List<ShownFinding> findings = Stream.concat(ofChecks, others)
+                .sorted(Comparator.comparing(ShownFinding::effect))
+                .toList();
+        ObjectNode view = whole().put("hash", hash);
+        view.set("findings", Json.treeOf(findings));
+        return new StoredView(view.set("checks", Json.treeOf(ShownCheck.of(checks))));
+    }
+
+    public String hash() {
+        return json.path("hash").asText();
     }
 
     public ObjectNode whole() {

@@ -30,6 +30,8 @@ final class KeepDebts implements RunOver {
             Step.beanOf(RunCommand.class),
             Step.beanOf(ActByCommand.class),
             SharedSteps.SAMPLE_COMMAND,
+            SharedSteps.RUN_CHECK,
+            SharedSteps.CHECK_BY_COMMAND,
             Step.beanOf(HaltApplications.class),
             Step.beanOf(StartApplications.class));
 

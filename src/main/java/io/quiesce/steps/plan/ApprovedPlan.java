@@ -51,7 +51,8 @@ public final class ApprovedPlan implements ApprovedPlans {
         T surveyed = PlanBody.plan(kept.body(), type);
         Object hash = runtime.getObject().getVariable(runId, "planHash");
         List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
-        String actual = fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body()));
+        String actual = PlanBody.coveringChecks(
+                fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body())), kept.body());
         if (!kept.hash().equals(actual) || !kept.hash().equals(hash)) {
             throw refusal(
                     PLAN_ALTERED,

@@ -198,7 +198,8 @@ public record DrawnRow(
                 switch (kind()) {
                     case read -> "read-only: ";
                     case wait -> "wait on: ";
-                    case change, check -> details.part().prefix;
+                    case check -> details.part() == Part.COMMAND ? "check: " : details.part().prefix;
+                    case change -> "";
                 };
         return prefix + what + (more.isEmpty() ? "" : " (%s)".formatted(String.join("; ", more)));
     }

@@ -3,10 +3,14 @@ package io.quiesce.steps.plan;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
+import io.quiesce.plan.Canonical;
+import io.quiesce.plan.CheckCode;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.RecordedCheck;
 import io.quiesce.plan.Surveyed;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes and reads the JSON of a stored plan. Pure. */
 public final class PlanBody {
@@ -19,6 +23,11 @@ public final class PlanBody {
 
     /** The JSON field that says that the rows list every command. Those of earlier releases list changes only. */
     private static final String EVERY_COMMAND = "listsEveryCommand";
+
+    /** The JSON fields that only a plan with checks has. */
+    private static final String CHECKS = "checkResults";
+
+    private static final String WITHOUT_CHECKS = "hashWithoutChecks";
 
     private static final String SUBJECT = "the plan of a run";
 
@@ -35,6 +44,30 @@ public final class PlanBody {
         return List.of(Json.read(SUBJECT, tree(body).path("findings"), Finding[].class));
     }
 
+    public static List<RecordedCheck> checks(String body) {
+        JsonNode checks = tree(body).path(CHECKS);
+        return checks.isArray() ? List.of(Json.read(SUBJECT, checks, RecordedCheck[].class)) : List.of();
+    }
+
+    /** Replaces the plan's checks, and the findings that repeat them. */
+    static String withChecks(String body, List<RecordedCheck> checks, String hashWithoutChecks) {
+        Stream<Finding> others = findings(body).stream().filter(finding -> !CheckCode.includes(finding.code()));
+        Stream<Finding> ofChecks = checks.stream().flatMap(check -> check.findings().stream());
+        ObjectNode changed = tree(body).put(WITHOUT_CHECKS, hashWithoutChecks);
+        changed.set("findings", Json.treeOf(Stream.concat(others, ofChecks).toList()));
+        return changed.set(CHECKS, Json.treeOf(checks)).toString();
+    }
+
+    static Optional<String> hashWithoutChecks(String body) {
+        return Optional.ofNullable(tree(body).get(WITHOUT_CHECKS)).map(JsonNode::asText);
+    }
+
+    /** Extends a fingerprint to the plan's checks as they are stored. A plan without checks keeps it. */
+    static String coveringChecks(String hash, String body) {
+        JsonNode checks = tree(body).path(CHECKS);
+        return checks.isArray() ? new Canonical(hash).add(checks.toString()).sha256() : hash;
+    }
+
     public static Optional<List<DrawnRow>> drawnRows(String body) {
         JsonNode rows = tree(body).path(DRAWN);
         return rows.isArray() ? Optional.of(List.of(Json.read(SUBJECT, rows, DrawnRow[].class))) : Optional.empty();
@@ -49,7 +82,8 @@ public final class PlanBody {
     }
 
     static <T> T plan(String body, Class<T> type) {
-        return Json.read(SUBJECT, tree(body).remove(List.of(SHOWN, EVERY_COMMAND, DRAWN)), type);
+        return Json.read(
+                SUBJECT, tree(body).remove(List.of(SHOWN, EVERY_COMMAND, DRAWN, CHECKS, WITHOUT_CHECKS)), type);
     }
 
     static WholePlan wholePlan(String body, Class<? extends Surveyed> type) {

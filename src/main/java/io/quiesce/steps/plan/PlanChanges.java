@@ -1,7 +1,10 @@
 package io.quiesce.steps.plan;
 
+import io.quiesce.plan.CheckCode;
+import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
+import io.quiesce.plan.RecordedCheck;
 import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanChange;
 import java.util.ArrayList;
@@ -24,12 +27,25 @@ final class PlanChanges {
         List<PlanChange> changes = new ArrayList<>();
         now.findings().stream()
                 .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(finding -> !CheckCode.includes(finding.code()))
                 .filter(finding -> agreed.findings().stream().noneMatch(before -> before.covers(finding)))
-                .forEach(finding -> changes.add(new PlanChange("new finding", finding.subject(), finding.text())));
+                .forEach(finding -> changes.add(changeOf(finding)));
         if (!agreed.hash().equals(now.hash())) {
             changes.addAll(acts(agreed, now));
         }
         return changes;
+    }
+
+    /** Consent to a check covers its objects and not its sentence, so its findings are compared apart. */
+    static List<PlanChange> ofChecks(List<RecordedCheck> agreed, List<RecordedCheck> now) {
+        return now.stream()
+                .flatMap(check -> check.obstacles(agreed).stream().flatMap(result -> check.finding(result).stream()))
+                .map(PlanChanges::changeOf)
+                .toList();
+    }
+
+    private static PlanChange changeOf(Finding finding) {
+        return new PlanChange("new finding", finding.subject(), finding.text());
     }
 
     private static List<PlanChange> acts(Surveyed agreed, Surveyed now) {

@@ -15,15 +15,19 @@ import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.RecordedCheck;
 import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.approval.StoredView;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The approval carries over to the new plan only if {@link PlanChanges} finds no change that needs another. */
@@ -41,12 +45,22 @@ final class RenewOldPlan implements Step {
     private final NodeMachines machines;
     private final Map<String, PlanSurvey> surveys;
     private final PlanSettings settings;
+    private final RepeatedChecks checks;
+    private final PlanCompletion completion;
 
-    RenewOldPlan(Plans plans, NodeMachines machines, Map<String, PlanSurvey> surveys, PlanSettings settings) {
+    RenewOldPlan(
+            Plans plans,
+            NodeMachines machines,
+            Map<String, PlanSurvey> surveys,
+            PlanSettings settings,
+            RepeatedChecks checks,
+            PlanCompletion completion) {
         this.plans = plans;
         this.machines = machines;
         this.surveys = Map.copyOf(surveys);
         this.settings = settings;
+        this.checks = checks;
+        this.completion = completion;
     }
 
     @Override
@@ -65,8 +79,9 @@ final class RenewOldPlan implements Step {
             context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
+        checks.repeat(context);
         return survey.run(context) instanceof Outcome.Done surveyed
-                ? renew(context, agreed.get(), survey, surveyed)
+                ? renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed))
                 : Outcome.again(Duration.ZERO);
     }
 
@@ -75,18 +90,32 @@ final class RenewOldPlan implements Step {
     }
 
     private boolean isFresh(StoredPlan plan, Instant now) {
-        return Duration.between(plan.madeAt(), now).compareTo(settings.freshFor()) < 0;
+        Stream<Instant> ofChecks = PlanBody.checks(plan.body()).stream().map(RecordedCheck::checkedAt);
+        return Stream.concat(Stream.of(plan.madeAt()), ofChecks)
+                .allMatch(made -> Duration.between(made, now).compareTo(settings.freshFor()) < 0);
+    }
+
+    private Outcome.Done withChecks(String runId, Outcome.Done surveyed) {
+        Map<String, Object> variables = new HashMap<>(surveyed.variables());
+        Map<String, Object> shown = new HashMap<>(surveyed.shown());
+        completion.complete(runId).ifPresent(view -> {
+            variables.put("planHash", view.hash());
+            shown.put("planView", view.forForm(runId));
+        });
+        return new Outcome.Done(variables, shown);
     }
 
     private Outcome renew(StepContext context, AgreedPlan agreed, PlanSurvey survey, Outcome.Done surveyed) {
         String runId = context.runId();
-        WholePlan now = PlanBody.wholePlan(storedPlan(runId).body(), survey.plan());
+        String body = storedPlan(runId).body();
+        WholePlan now = PlanBody.wholePlan(body, survey.plan());
         WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
         // an earlier release listed less of the same diagram, which is no change of the plan
         boolean isOnlyLonger =
                 !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
         List<PlanChange> changes =
-                PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now);
+                new ArrayList<>(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(body)));
+        changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(runId, agreed.by());

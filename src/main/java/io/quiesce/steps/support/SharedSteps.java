@@ -10,6 +10,8 @@ public final class SharedSteps {
     public static final String RUN_COMMAND = "runCommand";
     public static final String ACT_BY_COMMAND = "actByCommand";
     public static final String SAMPLE_COMMAND = "sampleCommand";
+    public static final String RUN_CHECK = "runCheck";
+    public static final String CHECK_BY_COMMAND = "checkByCommand";
     public static final String HALT_APPLICATIONS = "haltApplications";
     public static final String START_APPLICATIONS = "startApplications";
     public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
@@ -19,6 +21,8 @@ public final class SharedSteps {
             RUN_COMMAND,
             ACT_BY_COMMAND,
             SAMPLE_COMMAND,
+            RUN_CHECK,
+            CHECK_BY_COMMAND,
             HALT_APPLICATIONS,
             START_APPLICATIONS,
             SHUT_DOWN_HOSTS,
@@ -31,7 +35,14 @@ public final class SharedSteps {
         return LISTED.contains(bean);
     }
 
+    public static boolean isCheck(String bean) {
+        return bean.equals(RUN_CHECK) || bean.equals(CHECK_BY_COMMAND);
+    }
+
     public static StepKind kindOf(DrawnAct act) {
+        if (isCheck(act.bean())) {
+            return StepKind.check;
+        }
         if (act.bean().equals(SAMPLE_COMMAND)) {
             return StepKind.wait;
         }

@@ -36,6 +36,8 @@ public enum StepFailureReason implements FailureReason {
     UNEXPECTED_EXIT_CODE,
     /** A command succeeded, but an application is not in the expected state. */
     NO_EFFECT,
+    /** A gate did not pass until its timeout. */
+    CHECK_FAILED,
     /** The check before a command failed, or no node could run it. */
     CHECK_BEFORE_FAILED,
     /** The check after a command did not succeed in time. */

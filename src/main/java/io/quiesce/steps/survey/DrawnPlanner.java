@@ -192,6 +192,9 @@ public final class DrawnPlanner {
         if (SharedSteps.kindOf(act) == StepKind.wait) {
             return Set.of("", "first").contains(act.input("ask")) ? CommandPace.ANY : CommandPace.ALL;
         }
+        if (SharedSteps.isCheck(act.bean())) {
+            return act.input("ask").equals("first") ? CommandPace.ANY : CommandPace.ALL;
+        }
         return act.input("atOnce").isEmpty() ? CommandPace.ALL : act.input("atOnce");
     }
 

@@ -26,6 +26,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -87,7 +88,13 @@ class RenewOldPlanTest {
 
     @BeforeEach
     void aPersonApprovesAPlan() {
-        step = new RenewOldPlan(plans, machines, Map.of("look", look), new PlanSettings(Duration.ofMinutes(15)));
+        step = new RenewOldPlan(
+                plans,
+                machines,
+                Map.of("look", look),
+                new PlanSettings(Duration.ofMinutes(15)),
+                any -> {},
+                run -> Optional.empty());
         look.run(context);
         approve("olga");
     }

@@ -53,19 +53,30 @@ record PhaseTemplate(
                     "waitOutcome",
                     List.of("poll", "drain", "timeout"),
                     Map.of(),
-                    List.of(new StepInput(
-                            "cost",
-                            "What does it cost to go on too early?",
-                            "People read this when the run asks them how to go on.",
-                            InputKind.TEXT,
-                            WAITING,
-                            true,
-                            false,
-                            "",
-                            "",
-                            "What it costs depends on what follows.",
-                            List.of(),
-                            false))));
+                    List.of(cost("What does it cost to go on too early?", WAITING))),
+            new PhaseTemplate(
+                    "run-check",
+                    1,
+                    "checkOutcome",
+                    List.of("gate", "monitoring plugin", "health"),
+                    Map.of(),
+                    List.of(cost("What does it cost to skip it?", "Outcome"))));
+
+    private static StepInput cost(String label, String group) {
+        return new StepInput(
+                "cost",
+                label,
+                "People read this when the run asks them how to go on.",
+                InputKind.TEXT,
+                group,
+                true,
+                false,
+                "",
+                "",
+                "What it costs depends on what follows.",
+                List.of(),
+                false);
+    }
 
     private static PhaseTemplate onHosts(String process, int version, String outcome, String... keywords) {
         return new PhaseTemplate(

@@ -47,9 +47,10 @@ final class QuestionTemplates {
             shipped(VERITAS, "decideOnLongRecovery", 1, "Decide on long recovery"),
             shipped(VERITAS, "decideOnOpenVolumes", 1, "Decide on open volumes"),
             shipped(VERITAS, "decideOnPuttingBack", 1, "Decide on putting back"),
-            shipped(INTERNALS, "confirmGoingOn", 1, "Confirm skipping a failed poll"),
+            shipped(INTERNALS, "confirmGoingOn", 1, "Confirm skipping a failed poll or check"),
             shipped(INTERNALS, "decideOnLongWait", 1, "Decide on long wait"),
             shipped(INTERNALS, "resolveCommand", 1, "Resolve failed command"),
+            shipped(INTERNALS, "resolveFailedCheck", 1, "Resolve failed check"),
             shipped(INTERNALS, "resolveFailedPoll", 1, "Resolve failed poll"),
             decideOnLongDrain());
 

@@ -42,6 +42,8 @@ public record Contents(
     /** The step that gets the right to act on a cluster. */
     public static final String TAKE_LEASE = "takeLease";
 
+    private static final Set<String> CHECKS = Set.of("runCheck", "checkByCommand");
+
     public static Contents of(
             Submission submission, StepCatalogue steps, Inventory inventory, Originals originals, WorkBudget budget) {
         ReadFiles read = new ReadFiles(submission, budget);
@@ -234,8 +236,13 @@ public record Contents(
                 .toList();
     }
 
+    /** Leaves out a check, which can fail only on some paths. */
     public boolean mayFail(ServiceTask task) {
-        return step(task).stream().anyMatch(step -> step.raisesStepFailed() && !step.refusesOnly());
+        return !isCheck(task) && step(task).stream().anyMatch(step -> step.raisesStepFailed() && !step.refusesOnly());
+    }
+
+    public static boolean isCheck(ServiceTask task) {
+        return Diagram.bean(task).filter(CHECKS::contains).isPresent();
     }
 
     /** Returns the service tasks of all diagrams. Leaves out those with an unknown step. */

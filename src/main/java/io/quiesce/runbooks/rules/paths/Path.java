@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,8 +82,13 @@ record Path(
 
     /** Clears the negative results of probes, because two people have seen them and agreed to go on. */
     Path agreed() {
+        return dropping(fact -> fact.startsWith(NOT_SEEN));
+    }
+
+    /** Forgets that these facts were undone, without making them hold. */
+    Path dropping(Predicate<String> facts) {
         Set<String> less = new HashSet<>(undone);
-        less.removeIf(fact -> fact.startsWith(NOT_SEEN));
+        less.removeIf(facts);
         return new Path(done, less, known, branches, failed, asked, answer);
     }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -54,6 +55,9 @@ public final class Safety {
 
     /** The confirmation tasks that a run can reach although nobody has requested force. */
     private final Map<UserTask, Diagram> unrequested = new LinkedHashMap<>();
+
+    /** The checks of the runbook that is being followed. */
+    private List<StepTask> checks = List.of();
 
     /** A step, reached with one value of its {@code inOrder} input. The path has the earlier values. */
     private record OrderedVisit(Diagram diagram, ServiceTask task, OrderedChoice choice, Path path) {}
@@ -100,7 +104,15 @@ public final class Safety {
         boolean hasApproval = contents.reachedFrom(runbook).stream()
                 .flatMap(diagram -> diagram.all(UserTask.class))
                 .anyMatch(task -> DrawnQuestion.of(task).isApproval());
-        List<Path> ends = walk.from(runbook, effects.start(makesPlan, hasApproval));
+        checks = steps.stream().filter(use -> Contents.isCheck(use.task())).toList();
+        Path start = effects.start(makesPlan, hasApproval);
+        boolean onlyReports =
+                runbook.id().endsWith("-status") && steps.stream().noneMatch(use -> isChange(use.task(), use.step()));
+        Walk.Stops stops = walk.from(runbook, onlyReports ? start.with(Set.of(Gates.ONLY_REPORTS)) : start);
+        stops.uncaught().stream()
+                .flatMap(this::failedGates)
+                .forEach(gate -> violations.add(SafetySentences.gateUncaught(gate)));
+        List<Path> ends = stops.ended();
         for (StepTask use : steps) {
             Collection<String> owed = use.step().order().owes();
             if (!owed.isEmpty()
@@ -111,6 +123,11 @@ public final class Safety {
         if (lacks(ends, PathEffects.NOTHING_IN_FLIGHT)) {
             violations.add(SafetySentences.abortWithoutCleanUp(runbook));
         }
+    }
+
+    private Stream<StepTask> failedGates(Path path) {
+        contents.budget().spend(checks.size());
+        return checks.stream().filter(check -> Gates.hasFailed(check.diagram(), check.task(), path));
     }
 
     private static boolean lacks(List<Path> ends, String fact) {
@@ -145,11 +162,20 @@ public final class Safety {
             violations.add(
                     SafetySentences.notConfirmed(diagram, task, order.force().get()));
         }
+        if (isChange(task, step)) {
+            failedGates(path).forEach(gate -> violations.add(SafetySentences.gatePassedAlone(gate)));
+        }
         order.needs().stream()
                 .filter(need -> need.stream().noneMatch(path::has))
                 .forEach(need -> violations.add(SafetySentences.tooEarly(diagram, task, stepNames(need))));
         effects.choice(task, path, walk.values())
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
+    }
+
+    private static boolean isChange(ServiceTask task, StepDescription step) {
+        return step.input("acts").isPresent()
+                ? isChangeOfEditor(task, step)
+                : step.destructive() && !step.bean().equals(PathEffects.CLEAN_UP);
     }
 
     /** Whether the task may run a command of the editor's own that changes something. An expression may say yes. */

@@ -4,6 +4,7 @@ import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.runbooks.rules.checks.LimitRules;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.StepTask;
 import io.quiesce.runbooks.rules.model.Violation;
 import io.quiesce.runbooks.rules.model.WorkBudget;
 import java.util.List;
@@ -85,6 +86,20 @@ final class SafetySentences {
                 "A run can come to it although nobody has chosen '%s' and had it confirmed by a second person."
                         .formatted(choice),
                 "Let a choice of the property 'forceful' lead to Confirm force, and only 'confirm' to this step.");
+    }
+
+    static Violation gateUncaught(StepTask gate) {
+        return gate.violation(
+                Rule.UNCAUGHT_ERROR,
+                "Here the check is a gate and may raise the error 'StepFailed', which nothing around it catches.",
+                "Call the phase 'Check, ask if it fails' instead, or draw the check before the approval of a plan.");
+    }
+
+    static Violation gatePassedAlone(StepTask gate) {
+        return gate.violation(
+                Rule.FORCE_NOT_CONFIRMED,
+                "After this gate has failed, a run can go on to a change although no two people have agreed.",
+                "Call the phase 'Check, ask if it fails' instead, which leads 'skip' to Confirm force.");
     }
 
     static Violation tooEarly(Diagram diagram, FlowNode task, String needed) {

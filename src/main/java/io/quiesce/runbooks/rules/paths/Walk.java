@@ -96,10 +96,20 @@ final class Walk {
         return raised.computeIfAbsent(event, Raised::of);
     }
 
-    /** The states in which a run of a runbook can end. */
-    List<Path> from(Diagram runbook, Path start) {
-        return through(runbook, runbook.process(), start, new Around(false, Set.of()))
-                .ended();
+    /**
+     * The states in which a run of a runbook can stop.
+     *
+     * @param uncaught those with an error that nothing catches
+     */
+    record Stops(List<Path> ended, List<Path> uncaught) {}
+
+    Stops from(Diagram runbook, Path start) {
+        ScopeExits exits = through(runbook, runbook.process(), start, new Around(false, Set.of()));
+        List<Path> uncaught = exits.thrown().stream()
+                .filter(one -> one.what().isError())
+                .map(Thrown::path)
+                .toList();
+        return new Stops(exits.ended(), uncaught);
     }
 
     /** An error or an escalation on its way up. */
@@ -193,7 +203,8 @@ final class Walk {
             ends.addAll(Branches.finishedPaths(ended, forks, contents.budget()));
             anytime.ifPresent(path -> handlers.stream()
                     .filter(handler -> mayBeginAnytime(startOf(handler)))
-                    .forEach(handler -> handle(handler, path.without(Set.of(PathEffects.NOTHING_IN_FLIGHT)), ends)));
+                    .forEach(handler ->
+                            handle(handler, Gates.cleared(path).without(Set.of(PathEffects.NOTHING_IN_FLIGHT)), ends)));
             return new ScopeExits(
                     ends.stream().map(path -> path.on(Set.of())).distinct().toList(), List.copyOf(thrown), anytime);
         }
@@ -307,12 +318,15 @@ final class Walk {
         }
 
         private void step(ServiceTask task, Path before) {
-            Path path = effects.afterBeginning(task, before, values);
+            boolean isGate = Contents.isCheck(task) && Gates.applyTo(before);
+            Path path = effects.afterBeginning(task, isGate ? Gates.begun(diagram, task, before) : before, values);
             if (!ProcessRules.isTakeLease(task)) {
                 waitAt(task, path);
             }
             if (contents.mayFail(task)) {
                 raise(task, new Thrown(Raised.STEP_FAILED, effects.afterFailure(task, path)));
+            } else if (isGate) {
+                raise(task, new Thrown(Raised.STEP_FAILED, Gates.failed(diagram, task, path)));
             }
             effects.afterSuccess(task, path).forEach(done -> fork(task, done));
         }

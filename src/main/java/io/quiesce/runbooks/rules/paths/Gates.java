@@ -1,0 +1,49 @@
+package io.quiesce.runbooks.rules.paths;
+
+import io.quiesce.runbooks.rules.model.Diagram;
+import java.util.Set;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+
+/**
+ * Models a check as a gate. A failed gate marks its path until the check runs again, a person retries or abandons, or
+ * two people agree to go on.
+ */
+final class Gates {
+
+    /** Holds in a status runbook, whose checks only report. */
+    static final String ONLY_REPORTS = "only reports";
+
+    private static final String FAILED = Path.NOT_SEEN + "gate ";
+    private static final Set<String> STAYS_BEFORE_GATE = Set.of("retry", "abandon");
+
+    private Gates() {}
+
+    /** Whether a check on this path can fail. Before the approval of a plan it only yields a finding. */
+    static boolean applyTo(Path path) {
+        return (path.has(Path.APPROVED) || path.has(PathEffects.NO_PLAN)) && !path.has(ONLY_REPORTS);
+    }
+
+    static Path failed(Diagram diagram, ServiceTask check, Path path) {
+        return path.without(Set.of(mark(diagram, check)));
+    }
+
+    static Path begun(Diagram diagram, ServiceTask check, Path path) {
+        return path.dropping(mark(diagram, check)::equals);
+    }
+
+    static Path answered(String choice, Path path) {
+        return STAYS_BEFORE_GATE.contains(choice) ? cleared(path) : path;
+    }
+
+    static Path cleared(Path path) {
+        return path.dropping(fact -> fact.startsWith(FAILED));
+    }
+
+    static boolean hasFailed(Diagram diagram, ServiceTask check, Path path) {
+        return path.undone().contains(mark(diagram, check)) && !path.passedUnpredictableElement();
+    }
+
+    private static String mark(Diagram diagram, ServiceTask check) {
+        return FAILED + diagram.id() + "/" + check.getId();
+    }
+}

@@ -1,0 +1,70 @@
+package io.quiesce.steps.check;
+
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.InputHelp;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.plan.CheckOrder;
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.steps.support.CommandInputs;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Describes and parses the inputs of a check. Pure. */
+final class CheckInputs {
+
+    static final String ASK = "every: each node gives a result. first: the first node that answers speaks for all.";
+    static final String COMMAND = "A script or a monitoring plugin. It exits 0 for OK, 1 for a warning or 2 for "
+            + "critical, and prints a sentence. " + InputHelp.COMMAND;
+    static final String WITHIN = "How long a gate is retried. One try may take PT2M at most.";
+    static final String UNKNOWN = "blocks: like critical. warns: like a warning.";
+    static final String WORST = "Choose warning or note for what the run is meant to repair.";
+
+    private CheckInputs() {}
+
+    /** @throws StepRefused if an input is invalid */
+    static CheckOrder read(StepContext context) {
+        String command = context.inputs().getOrDefault("command", "").strip();
+        if (!command.matches(CommandInputs.COMMAND)) {
+            throw refusal("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
+        }
+        String worst = choice("worst", context.inputs().get("worst"), "critical", "warning", "note");
+        return new CheckOrder(
+                context.inputs().getOrDefault("nodes", ""),
+                choice("ask", context.inputs().get("ask"), "every", "first").equals("every"),
+                command,
+                within(context.inputs().getOrDefault("within", "")),
+                choice("unknown", context.inputs().get("unknown"), "blocks", "warns")
+                        .equals("warns"),
+                switch (worst) {
+                    case "note" -> FindingSeverity.INFORMS;
+                    case "warning" -> FindingSeverity.NEEDS_CONSENT;
+                    default -> FindingSeverity.BLOCKS;
+                });
+    }
+
+    private static Duration within(String given) {
+        String text = given.isBlank() ? "PT1M" : given.strip();
+        CommandInputs.withinFault(text, true).ifPresent(fault -> {
+            throw refusal(fault + ".");
+        });
+        return Duration.parse(text);
+    }
+
+    /** @param choices the first is the default */
+    private static String choice(String input, @Nullable String given, String... choices) {
+        String word = given == null || given.isBlank() ? choices[0] : given.strip();
+        if (!List.of(choices).contains(word)) {
+            throw refusal("'%s' is '%s', expected %s.".formatted(input, word, String.join(" or ", choices)));
+        }
+        return word;
+    }
+
+    static StepRefused refusal(String why) {
+        return new StepRefused(
+                Failure.of(INVALID_INPUT, "Check", "Nothing was sent. " + why).skippedBy(Gate.SKIPPING));
+    }
+}

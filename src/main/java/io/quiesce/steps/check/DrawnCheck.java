@@ -1,0 +1,104 @@
+package io.quiesce.steps.check;
+
+import io.quiesce.execution.SentSteps;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.CheckResults;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.plan.CheckOrder;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
+import io.quiesce.plan.RecordedCheck;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.plan.PlanBody;
+import io.quiesce.steps.plan.RepeatedChecks;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Runs a check of a diagram. It only records its results in a status runbook, and on the way to the approval of a plan.
+ * Everywhere else it is a gate, so no result goes unheeded. Thread-safe.
+ */
+@Component
+final class DrawnCheck implements RepeatedChecks {
+
+    private final CheckRunner runner;
+    private final CheckResults results;
+    private final Plans plans;
+    private final DeployedDiagram diagrams;
+    private final SentSteps steps;
+    private final ReadOnlyRuns readOnly;
+
+    DrawnCheck(
+            CheckRunner runner,
+            CheckResults results,
+            Plans plans,
+            DeployedDiagram diagrams,
+            SentSteps steps,
+            ReadOnlyRuns readOnly) {
+        this.runner = runner;
+        this.results = results;
+        this.plans = plans;
+        this.diagrams = diagrams;
+        this.steps = steps;
+        this.readOnly = readOnly;
+    }
+
+    Outcome run(StepContext context) {
+        String runId = context.runId();
+        Outline runbook = diagrams.of(runId).runbook().outline();
+        List<String> path = steps.pathOf(context.workId());
+        Optional<DrawnAct> act =
+                runbook.acts().stream().filter(one -> one.path().equals(path)).findFirst();
+        String id = String.join("/", path);
+        String name = act.map(DrawnAct::name).orElse(context.step());
+        Supplier<RecordedCheck> check = () -> runner.run(context, id, name, CheckInputs.read(context));
+
+        if (readOnly.of(runId)
+                .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
+                .isPresent()) {
+            results.keep(runId, orUnknown(context, id, name, check).asState());
+            return Outcome.done();
+        }
+        Optional<List<RecordedCheck>> approved =
+                plans.of(runId).filter(plan -> plan.approvedBy() != null).map(plan -> PlanBody.checks(plan.body()));
+        boolean precedesApproval =
+                act.filter(one -> one.stage() != DrawnAct.Stage.LATER).isPresent();
+        if (approved.isEmpty() && runbook.hasSurvey() && precedesApproval) {
+            results.keep(runId, orUnknown(context, id, name, check));
+            return Outcome.done();
+        }
+        return Gate.judge(check.get(), approved.orElse(List.of()), context.waited());
+    }
+
+    @Override
+    public void repeat(StepContext context) {
+        for (RecordedCheck old : results.recorded(context.runId())) {
+            if (!old.order().command().isEmpty()) {
+                Supplier<RecordedCheck> check = () -> runner.run(context, old.id(), old.name(), old.order());
+                results.keep(context.runId(), orUnknown(context, old.id(), old.name(), check));
+            }
+        }
+    }
+
+    /** A check that cannot even be sent blocks the plan, whatever its inputs say. */
+    private static RecordedCheck orUnknown(StepContext context, String id, String name, Supplier<RecordedCheck> check) {
+        try {
+            return check.get();
+        } catch (StepRefused refused) {
+            CheckResult result = CheckResult.of(
+                    name,
+                    context.lease().cluster(),
+                    CheckStatus.UNKNOWN,
+                    refused.failure().text());
+            return new RecordedCheck(id, name, CheckOrder.WITHOUT_COMMAND, "", context.now(), List.of(result));
+        }
+    }
+}

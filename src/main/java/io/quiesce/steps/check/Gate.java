@@ -1,0 +1,61 @@
+package io.quiesce.steps.check;
+
+import static io.quiesce.steps.support.StepFailureReason.CHECK_FAILED;
+import static java.util.stream.Collectors.joining;
+
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.RecordedCheck;
+import io.quiesce.steps.support.Pauses;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Decides whether a run may pass a check after its approval. Pure. */
+final class Gate {
+
+    static final String SKIPPING = "The run goes on although the check does not hold. Two people must agree to that.";
+
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final int MAX_NAMED = 5;
+
+    private Gate() {}
+
+    /** @param approved the checks of the approved plan; none if the runbook has no plan */
+    static Outcome judge(RecordedCheck now, List<RecordedCheck> approved, Duration waited) {
+        List<CheckResult> obstacles = now.obstacles(approved);
+        if (obstacles.isEmpty()) {
+            return Outcome.done();
+        }
+        return waited.compareTo(now.order().within()) < 0
+                ? Outcome.again(Pauses.after(waited, MIN_PAUSE, MAX_PAUSE))
+                : Outcome.failed(failure(now, obstacles));
+    }
+
+    private static Failure failure(RecordedCheck check, List<CheckResult> obstacles) {
+        List<Finding> findings = obstacles.stream()
+                .flatMap(result -> check.finding(result).stream())
+                .toList();
+        String output = obstacles.stream()
+                .filter(result -> !result.output().isEmpty())
+                .map(result -> result.subject() + ":\n" + result.output())
+                .collect(joining("\n"));
+        List<String> nodes = check.order().asksEvery()
+                ? obstacles.stream().map(CheckResult::subject).toList()
+                : List.of();
+        return Failure.of(CHECK_FAILED, check.name(), Finding.sentences(findings, MAX_NAMED))
+                .onNodes(nodes)
+                .withObjects(obstacles.stream().flatMap(Gate::objects).toList())
+                .withCommand(check.line(), output)
+                .skippedBy(SKIPPING);
+    }
+
+    /** What the second person reads. Never a bare node name, which other steps would take for a skipped node. */
+    private static Stream<String> objects(CheckResult result) {
+        List<String> named = result.objects().isEmpty() ? List.of(result.sentence()) : result.objectNames();
+        return named.stream().map(what -> "%s on %s: %s".formatted(result.name(), result.subject(), what));
+    }
+}

@@ -1,0 +1,30 @@
+package io.quiesce.steps.check;
+
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.DecisionScope;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Keeps one person alone from going on past a gate, whatever the diagram offers. */
+@Component
+final class GateRule implements DecisionRule {
+
+    private static final Set<String> HARMLESS = Set.of(Decision.RETRY, "wait", "abandon");
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public void decidedAlone(String runId, String choice, DecisionScope scope) {
+        if (SharedSteps.isCheck(scope.step()) && !HARMLESS.contains(choice)) {
+            throw new DecisionRefused(
+                    "Going on past a failed check needs two people, and this runbook does not ask a second one for '%s'. Retry or abandon."
+                            .formatted(choice));
+        }
+    }
+}
