@@ -21,7 +21,7 @@ public final class ReadOnlyRuns {
     private final JdbcClient jdbc;
     private final Clock clock;
 
-    ReadOnlyRuns(JdbcClient jdbc, Clock clock) {
+    public ReadOnlyRuns(JdbcClient jdbc, Clock clock) {
         this.jdbc = jdbc;
         this.clock = clock;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.runbooks.folder.RunbookFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Starter;
 import io.quiesce.command.Command;
@@ -238,6 +239,38 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         assertThat(run.column("select kind from matter where root_id = ?")).isEmpty();
         assertThat(run.column("select id_ from act_hi_taskinst where root_proc_inst_id_ = ?"))
                 .isEmpty();
+    }
+
+    @Test
+    void aFailureBeforeTheApprovalEndsTheRunWithItsText() {
+        deployCopy("hosts-shutdown-failing", sketch -> {
+            Element survey = sketch.byId("Task_SurveyHosts");
+            Element read = sketch.step(survey, "runCommand", "nodes", "db-2", "command", "ledger status", "acts", "no");
+            sketch.insertBefore(survey, read);
+            Element failed = sketch.add(read, "boundaryEvent", "Failed");
+            failed.setAttribute("attachedToRef", Sketch.id(read));
+            sketch.error(failed);
+            Sketch phase = Sketch.of(RunbookFiles.diagramsInJar().texts().get("stop-applications.bpmn"));
+            Element question = sketch.copy(phase.byId("Task_ResolveFailure"), read);
+            sketch.connect(failed, question);
+            sketch.connect(question, sketch.add(read, "endEvent", "End_Failed"));
+        });
+        StoryRun run = start("hosts-shutdown-failing", PLAN_ONLY);
+
+        run.endsAt("PlanUnknown");
+
+        assertThat(why(run)).contains("db-2", "3");
+    }
+
+    @Test
+    void aRunThatIsStuckIsEnded() {
+        StoryRun run = start(SHUTDOWN, PLAN_ONLY);
+        jobs.setJobRetries(jobs.createJobQuery().processInstanceId(run.id()).singleResult().getId(), 0);
+
+        beans.getBean(ReadOnlyEnds.class).endWhatHangs();
+
+        run.endsAt("PlanUnknown");
+        assertThat(why(run)).contains("Task_SurveyHosts is stuck");
     }
 
     @Test

@@ -47,6 +47,14 @@ class StopServerStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.changes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"ovs-b1, PlanBlocked", "ovs-m1, PlanReady"})
+    void aPlanOnlyRunIsBlockedWhereTheDiagramEndsBeforeItsApproval(String node, String outcome) {
+        start(STOP, Map.of("node", node, "planOnly", true)).endsAt(outcome);
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
     @Test
     void keepsAServerOnlineIfThePlanIsRejected() {
         StoryRun run = stop("ovs-e1");

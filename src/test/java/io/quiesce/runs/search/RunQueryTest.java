@@ -77,7 +77,7 @@ class RunQueryTest {
                     state   | lost       | 'state' is 'lost', expected running, ended or deleted.
                     sort    | -size      | 'sort' is '-size', expected one of started, ended, took, runbook, where, person, with a - before it for the other way round.
                     text    | a b c d e f g h i | 'text' has 9 words, at most 8 are taken.
-                    colour  | red        | 'colour' is none of what runs can be searched by: changed, cluster, from, node, outcome, page, person, runbook, sort, state, text, to, version.
+                    colour  | red        | 'colour' is none of what runs can be searched by: changed, cluster, from, kind, node, outcome, page, person, runbook, sort, state, text, to, version.
                     """)
     void refusesAnInvalidParameterAndNamesIt(String name, String value, String sentence) {
         assertThatThrownBy(() -> query(Map.of(name, value)))

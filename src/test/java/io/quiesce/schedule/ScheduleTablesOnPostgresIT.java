@@ -1,0 +1,17 @@
+package io.quiesce.schedule;
+
+
+import io.quiesce.Postgres;
+import javax.sql.DataSource;
+import org.flywaydb.core.Flyway;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+final class ScheduleTablesOnPostgresIT extends ScheduleTablesTest {
+
+    @Override
+    DataSource database() {
+        DataSource database = new DriverManagerDataSource(Postgres.empty().url());
+        Flyway.configure().dataSource(database).load().migrate();
+        return database;
+    }
+}
