@@ -1,6 +1,5 @@
 package io.quiesce.schedule;
 
-
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;

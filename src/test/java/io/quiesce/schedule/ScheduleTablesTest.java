@@ -43,14 +43,16 @@ class ScheduleTablesTest {
     void readinessNeedsItsLastRunAndTheOneThatChangedIt() {
         Readinesses readinesses = new Readinesses(jdbc);
 
-        assertThat(readinesses.keep(SUBJECT, false, Answer.UNKNOWN, "refused", "", NOON)).isEmpty();
+        assertThat(readinesses.keep(SUBJECT, false, Answer.UNKNOWN, "refused", "", NOON))
+                .isEmpty();
         readinesses.keep(SUBJECT, false, Answer.READY, "", "a", NOON);
         readinesses.keep(SUBJECT, false, Answer.BLOCKED, "off", "b", NOON.plusSeconds(1));
         readinesses.keep(SUBJECT, false, Answer.BLOCKED, "off", "c", NOON.plusSeconds(2));
         readinesses.keep(SUBJECT, false, Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3));
 
         assertThat(readinesses.all())
-                .containsExactly(new Readiness("east", "ceph-shutdown", "", Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3), NOON));
+                .containsExactly(new Readiness(
+                        "east", "ceph-shutdown", "", Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3), NOON));
         assertThat(readinesses.now()).containsExactlyInAnyOrder("b", "d");
     }
 
@@ -67,7 +69,10 @@ class ScheduleTablesTest {
 
     private ReadOnlyRuns ended(String id, String cluster, boolean routine, int minute) {
         ReadOnlyRuns runs = new ReadOnlyRuns(jdbc, Clock.fixed(NOON.plus(Duration.ofMinutes(minute)), ZoneOffset.UTC));
-        runs.begin(new Lease(cluster, id, "ceph-shutdown", "olga", "why", Map.of(), NOON), ReadOnlyRun.Kind.PLAN_ONLY, routine);
+        runs.begin(
+                new Lease(cluster, id, "ceph-shutdown", "olga", "why", Map.of(), NOON),
+                ReadOnlyRun.Kind.PLAN_ONLY,
+                routine);
         runs.keepAnswer(id, Answer.READY, "");
         runs.keepAnswer(id, Answer.UNKNOWN, "timed out");
         runs.keepEnd(id);

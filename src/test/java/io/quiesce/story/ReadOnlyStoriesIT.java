@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.runbooks.folder.RunbookFiles;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Starter;
 import io.quiesce.command.Command;
@@ -21,6 +20,7 @@ import io.quiesce.plan.Readiness;
 import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.power.Power;
 import io.quiesce.runbooks.Sketch;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
@@ -265,7 +265,8 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
     @Test
     void aRunThatIsStuckIsEnded() {
         StoryRun run = start(SHUTDOWN, PLAN_ONLY);
-        jobs.setJobRetries(jobs.createJobQuery().processInstanceId(run.id()).singleResult().getId(), 0);
+        jobs.setJobRetries(
+                jobs.createJobQuery().processInstanceId(run.id()).singleResult().getId(), 0);
 
         beans.getBean(ReadOnlyEnds.class).endWhatHangs();
 
@@ -408,6 +409,13 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         assertThat(readinesses.of("hosts"))
                 .extracting(Readiness::runbook, Readiness::answer)
                 .containsExactly(tuple("hosts-shutdown-hourly", Answer.READY));
+    }
+
+    @Test
+    void aFieldOfTheDiagramDoesNotTurnAPlanOnlyStartIntoARealOne() {
+        deployTimer(Map.of("cluster", "hosts", "reason", "weekly test", "planOnly", "false"));
+
+        start("hosts-shutdown-hourly", PLAN_ONLY).endsAt("PlanReady");
     }
 
     /** Lets the interval pass, and returns the readiness for a shutdown. */

@@ -155,12 +155,16 @@ final class TakeLease implements JavaDelegate {
         values.keepStart(runId, start.furtherFields());
     }
 
-    /** The inputs of the task override the start variables. An empty one is absent, since a template writes them all. */
-    private static Map<String, @Nullable Object> given(DelegateExecution task) {
+    /**
+     * The inputs of the task override the start variables, but never turn a plan-only run into a real one. An empty
+     * input is absent, since a template writes them all.
+     */
+    private static Map<String, @Nullable Object> given(DelegateExecution execution) {
         Map<String, @Nullable Object> given =
-                new TreeMap<>(task.getProcessInstance().getVariables());
-        task.getVariables().forEach((name, value) -> {
-            if (value != null) {
+                new TreeMap<>(execution.getProcessInstance().getVariables());
+        boolean planOnly = String.valueOf(given.get("planOnly")).strip().equals("true");
+        execution.getVariables().forEach((name, value) -> {
+            if (value != null && !(planOnly && name.equals("planOnly"))) {
                 given.put(name, value);
             }
         });
@@ -181,9 +185,12 @@ final class TakeLease implements JavaDelegate {
         transcript.indexStart(runId, start.node(), start.reason());
         execution.setProcessBusinessKey(
                 start.node().map(node -> cluster + "/" + node).orElse(cluster));
-        DelegateExecution process = execution.getProcessInstance();
-        start.settings().forEach((name, value) -> process.setVariable(name, typed(value)));
-        process.setVariable("planOnly", start.planOnly());
+        setVariables(execution.getProcessInstance(), start);
+    }
+
+    private static void setVariables(DelegateExecution execution, StartVariables start) {
+        start.settings().forEach((name, value) -> execution.setVariable(name, typed(value)));
+        execution.setVariable("planOnly", start.planOnly());
     }
 
     private void lock(Lease lease, ProcessDefinition runbook) {

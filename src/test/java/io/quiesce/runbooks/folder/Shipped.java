@@ -52,11 +52,11 @@ public final class Shipped {
 
     private static Map<String, RunbookStartVariables> starts() {
         RunbookStartVariables ofCluster = new RunbookStartVariables(
-                Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "powerOffBackend"));
+                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "powerOffBackend"));
         RunbookStartVariables ofNode = new RunbookStartVariables(
-                Set.of("cluster", "reason", "node"), Set.of("drainLimit", "serviceGroups", "vms"));
-        RunbookStartVariables ofAnyStack =
-                new RunbookStartVariables(Set.of("cluster", "reason"), Set.of("drainLimit", "leaveOut", "node"));
+                Set.of("cluster", "reason", "node"), Set.of("planOnly", "drainLimit", "serviceGroups", "vms"));
+        RunbookStartVariables ofAnyStack = new RunbookStartVariables(
+                Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "node"));
         Set<String> forOneNode = Set.of("open-vstorage-stop-server", "vxvm-clean-leave", "vxvm-rejoin");
         return RUNBOOKS.stream().map(Runbook::id).collect(Collectors.toMap(id -> id, id -> {
             if (id.matches("(ceph|hosts)-.*")) {

@@ -26,7 +26,8 @@ class StartConditionsTest {
     @Test
     void nameWhatTheStartFormHandsOver() {
         assertThat(conditions(Shipped.runbook(SHUTDOWN)).fields())
-                .containsExactlyInAnyOrder("cluster", "reason", "drainLimit", "powerOffBackend", "leaveOut");
+                .containsExactlyInAnyOrder(
+                        "cluster", "reason", "drainLimit", "powerOffBackend", "leaveOut", "planOnly");
     }
 
     @Test

@@ -74,7 +74,8 @@ class RunQueryTest {
                     version | one        | 'version' is 'one', expected a number from 1 to 100000.
                     page    | 0          | 'page' is '0', expected a number from 1 to 100000.
                     page    | 999999     | 'page' is '999999', expected a number from 1 to 100000.
-                    state   | lost       | 'state' is 'lost', expected running, ended or deleted.
+                    state   | lost       | 'state' is 'lost', expected running, ended, deleted or planned.
+                    kind    | odd        | 'kind' is 'odd', expected one of maintenance, plan-only, routine, all.
                     sort    | -size      | 'sort' is '-size', expected one of started, ended, took, runbook, where, person, with a - before it for the other way round.
                     text    | a b c d e f g h i | 'text' has 9 words, at most 8 are taken.
                     colour  | red        | 'colour' is none of what runs can be searched by: changed, cluster, from, kind, node, outcome, page, person, runbook, sort, state, text, to, version.
