@@ -314,7 +314,12 @@
         <targetPath>processes</targetPath>
         <includes>
           <include>*.bpmn</include>
+          <include>scripts/**</include>
         </includes>
+        <excludes>
+          <exclude>**/__pycache__/**</exclude>
+          <exclude>**/.*/**</exclude>
+        </excludes>
       </resource>
       <resource>
         <directory>forms</directory>

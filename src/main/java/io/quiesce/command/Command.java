@@ -1,6 +1,7 @@
 package io.quiesce.command;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -18,9 +19,17 @@ import java.util.regex.Pattern;
  *     keeps running, and the caller collects its result by running the same command again. A power request may still
  *     take effect after the deadline
  * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
+ * @param script the script that the first word of the line names; the runner brings it to the node
  */
 @Sends(value = "test -d", source = "POSIX")
-public record Command(String id, String line, String input, Kind kind, Duration deadline, boolean hostLocale) {
+public record Command(
+        String id,
+        String line,
+        String input,
+        Kind kind,
+        Duration deadline,
+        boolean hostLocale,
+        Optional<ScriptCall> script) {
 
     /** Where a node keeps the directory of each act, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
@@ -68,11 +77,14 @@ public record Command(String id, String line, String input, Kind kind, Duration 
             throw new IllegalArgumentException(
                     "command %s has the deadline %s, expected more than zero".formatted(id, deadline));
         }
+        if (script.isPresent() && !input.isEmpty()) {
+            throw new IllegalArgumentException("command " + id + " has a script, which takes no input");
+        }
     }
 
     /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
     public Command(String id, String line, String input, Kind kind, Duration deadline) {
-        this(id, line, input, kind, deadline, false);
+        this(id, line, input, kind, deadline, false, Optional.empty());
     }
 
     public static Command read(String id, String line, Duration deadline) {
@@ -97,17 +109,22 @@ public record Command(String id, String line, String input, Kind kind, Duration 
 
     /** The same command, given this text on standard input. */
     public Command withInput(String text) {
-        return new Command(id, line, text, kind, deadline, hostLocale);
+        return new Command(id, line, text, kind, deadline, hostLocale, script);
     }
 
     /** The same command under another id. */
     public Command withId(String otherId) {
-        return new Command(otherId, line, input, kind, deadline, hostLocale);
+        return new Command(otherId, line, input, kind, deadline, hostLocale, script);
+    }
+
+    /** The same command, with the script that its first word names. */
+    public Command withScript(ScriptCall call) {
+        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call));
     }
 
     /** The same command in the node's own locale: for a line that a user wrote and whose output is not parsed. */
     public Command inHostLocale() {
-        return new Command(id, line, input, kind, deadline, true);
+        return new Command(id, line, input, kind, deadline, true, script);
     }
 
     /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */

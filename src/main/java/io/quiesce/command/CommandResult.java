@@ -78,6 +78,8 @@ public sealed interface CommandResult {
         NO_WAY,
         /** The connection broke, or no channel could be opened, before the command was sent. */
         BROKEN,
+        /** A script said that it cannot do its work on this node, and has changed nothing. */
+        NOT_HERE,
         /** The caller was told to stop before the command was sent. */
         CANCELLED;
 

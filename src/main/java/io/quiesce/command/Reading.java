@@ -79,7 +79,10 @@ public sealed interface Reading<T> {
     /** How a command ended, as a sentence. */
     static String endingText(CommandResult result) {
         if (result instanceof NotStarted notStarted) {
-            return "nothing was sent: " + notStarted.why();
+            return (notStarted.reason() == CommandResult.Reason.NOT_HERE
+                            ? "the script cannot work there, "
+                            : "nothing was sent: ")
+                    + notStarted.why();
         }
         if (result instanceof TimedOut timedOut) {
             return "no answer within " + timedOut.after().toSeconds() + " s";

@@ -4,13 +4,16 @@ import io.quiesce.execution.api.StepContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ExtensionElements;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaOut;
 
 /**
  * Reads the inputs that a call activity passes to its phase. Uses the deployed diagram, as users can write variables.
@@ -20,7 +23,26 @@ public final class GivenByCall {
     /** The input that holds the id of the called process instance, which is unique to each call. */
     private static final String CALL = "call";
 
+    /** The input that names a command's answer. A call gives it as the target of the Out mapping of {@link #ANSWER}. */
+    public static final String KEEP_AS = "keepAs";
+
+    /** The variable in which a phase returns the answer of its command. */
+    public static final String ANSWER = "keptAnswer";
+
+    /** The In mappings that may be empty. A template writes one for each of its fields, filled in or not. */
+    public static final Set<String> MAY_BE_EMPTY = Set.of("before", "after", "askOn");
+
     private GivenByCall() {}
+
+    /** Returns the name under which a call keeps the answer of its phase; empty if it keeps none. */
+    public static Optional<String> answerName(CallActivity call) {
+        return Stream.ofNullable(call.getExtensionElements())
+                .flatMap(extensions -> extensions.getChildElementsByType(CamundaOut.class).stream())
+                .filter(out -> ANSWER.equals(out.getCamundaSource()))
+                .flatMap(out -> Stream.ofNullable(out.getCamundaTarget()))
+                .filter(name -> !name.isBlank())
+                .findFirst();
+    }
 
     /** Returns an id for this call of the step's phase, or the step's id if it is not in a called process. */
     public static String phaseOf(StepContext context) {
@@ -42,6 +64,7 @@ public final class GivenByCall {
                     given.put(in.getCamundaTarget(), in.getCamundaSourceExpression());
                 }
             }
+            answerName(call).filter(any -> names.contains(KEEP_AS)).ifPresent(name -> given.put(KEEP_AS, name));
         }
         return given;
     }

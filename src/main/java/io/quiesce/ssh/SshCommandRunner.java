@@ -108,7 +108,8 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
         Endpoint endpoint = Endpoint.of(target, node.get());
         boolean sudo = node.get().ssh().sudo();
-        return command.kind() == Command.Kind.READ ? read(endpoint, sudo, command) : act(endpoint, sudo, command);
+        Command plain = ScriptDelivery.plain(target, command);
+        return command.kind() == Command.Kind.READ ? read(endpoint, sudo, plain) : act(endpoint, sudo, plain);
     }
 
     /**

@@ -76,6 +76,7 @@ public final class Transcript {
     private final RunWords words;
     private final LastAnswers answers = new LastAnswers();
     private final Fence fence;
+    private final ScriptTexts scripts;
 
     public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock) {
         this.jdbc = jdbc;
@@ -84,6 +85,7 @@ public final class Transcript {
         this.clock = clock;
         this.words = new RunWords(jdbc);
         this.fence = new Fence(transactions);
+        this.scripts = new ScriptTexts(jdbc, atOnce);
     }
 
     /**
@@ -134,30 +136,35 @@ public final class Transcript {
      */
     OptionalLong recordSending(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
+        String script =
+                command.script().map(call -> scripts.keep(call.script())).orElse(null);
         OptionalLong line = atOnce.execute(status -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();
             }
-            long number = insertLine(origin, target, command, stopPrefix);
+            long number = insertLine(origin, target, command, stopPrefix, script);
             CommandWords.queue(jdbc, number);
             return OptionalLong.of(number);
         });
         return Objects.requireNonNull(line, "a transcript line was not written");
     }
 
-    private long insertLine(Origin origin, Target target, Command command, @Nullable String stopPrefix) {
+    private long insertLine(
+            Origin origin, Target target, Command command, @Nullable String stopPrefix, @Nullable String script) {
         String kind = stopPrefix == null ? command.kind().name().toLowerCase(Locale.ROOT) : "stop";
         GeneratedKeyHolder key = new GeneratedKeyHolder();
         String sql =
                 """
                 insert into command (command_id, root_id, work_id, step, person, cluster, node, kind, line,
-                    input, kept, sent_at, stop_prefix)
-                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
+                    input, kept, sent_at, stop_prefix, script_sha256, sentence)
+                values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)
                 .params(command.id(), origin.runId(), origin.workId(), origin.step(), origin.person())
                 .params(target.cluster(), target.node(), kind, command.line(), command.input())
                 .params(command.kind() == Command.Kind.ACT, now())
                 .param(stopPrefix)
+                .param(script)
+                .param(command.script().map(call -> call.script().sentence()).orElse(null))
                 .update(key, "no");
         Number number = key.getKey();
         if (number == null) {

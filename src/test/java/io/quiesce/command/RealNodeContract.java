@@ -15,11 +15,13 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The further guarantees of a runner with a real shell behind it. Uses only harmless programs. */
@@ -49,6 +51,39 @@ public abstract class RealNodeContract extends CommandRunnerContract {
 
         assertThat(List.of(before, after))
                 .containsExactly(new Exited(1, Output.EMPTY, Output.EMPTY), new Exited(0, Output.EMPTY, Output.EMPTY));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ", "ACT"})
+    final void runsAScriptWithItsFilesAndValuesAndRemovesThem(Command.Kind kind) throws Exception {
+        String odd = "it's \\ \"$(echo ü)\" `x` %s";
+        Command command = new Command(newId(), "scripts/a/go.sh " + CommandLine.quote(odd), "", kind, PATIENT)
+                .withScript(script(
+                        "cd /; . \"$(dirname \"$0\")/lib.sh\"; say \"$1\" \"$QUIESCE_FACT_ODD\"; cat; exit 7",
+                        "# " + "x".repeat(200_000) + "\nsay() { printf '%s\\n' \"$@\" 'é\\'; }",
+                        odd + "\n"));
+
+        assertThat(runner().run(node(), command))
+                .isEqualTo(new Exited(7, Output.of(odd + "\n" + odd + "\n\né\\\n"), Output.EMPTY));
+        assertThat(kept()).noneMatch(name -> name.startsWith(command.id() + "."));
+    }
+
+    @Test
+    final void removesAScriptThatHadToBeKilled() throws Exception {
+        Command command = Command.read(newId(), "scripts/a/go.sh", Duration.ofSeconds(3))
+                .withScript(script("trap '' TERM; echo begun; sleep 60", "", ""));
+
+        assertThat(runner().run(node(), command)).isInstanceOfSatisfying(TimedOut.class, late -> {
+            assertThat(late.out().text()).isEqualTo("begun\n");
+            assertThat(late.left()).isZero();
+        });
+        assertThat(kept()).noneMatch(name -> name.startsWith(command.id()));
+    }
+
+    private static ScriptCall script(String text, String library, String fact) {
+        Map<String, String> files = Map.of("scripts/a/go.sh", text, "scripts/a/lib.sh", library);
+        return new ScriptCall(
+                new Script("scripts/a/go.sh", "", List.of("sh"), files), Map.of("QUIESCE_FACT_ODD", fact));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quiesce.runbooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.runbooks.sandbox.ProductParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +63,7 @@ public final class DryRun implements AutoCloseable {
             beans.put(step, (JavaDelegate) execution -> OPEN.get().perform(step, execution));
         }
         configuration.setBeans(beans);
+        configuration.setBpmnParseFactory(ProductParser.FACTORY);
         // the engine adds listeners of its own
         configuration.setCustomPostBPMNParseListeners(new ArrayList<>(List.of(new TellingEnds())));
         return configuration.buildProcessEngine();

@@ -40,7 +40,16 @@ final class TemplateRunbook {
         choose(diagram, "Task_DecideOnUsers", "decideOnLongDrain", "What does it cost?", "Users lose what they type.");
         choose(diagram, "Task_ConfirmForce", "confirmForce");
         choose(diagram, "Call_Wait", "wait-until", "Nodes", "all", "Command", "test ! -e /run/busy");
-        choose(diagram, "Call_Stop", "run-command", "Nodes", "all", "Command", "systemctl stop cron");
+        choose(
+                diagram,
+                "Call_Stop",
+                "run-command",
+                "Nodes",
+                "all",
+                "Command",
+                "systemctl stop cron",
+                "Does it change something?",
+                "yes");
         choose(diagram, "Call_ShutDown", "shut-down-hosts", "Nodes", "all");
         choose(diagram, "Call_SwitchOn", "switch-on-hosts", "Nodes", "all", "Keep the outcome as", "onOutcome");
         choose(diagram, "Task_CleanUp", "cleanUpRun");

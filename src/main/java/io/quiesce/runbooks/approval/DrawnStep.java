@@ -1,6 +1,8 @@
 package io.quiesce.runbooks.approval;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A step that an editor drew, in the parts that a page sets apart. Nothing is cut. A text that does not apply is empty.
@@ -17,6 +19,7 @@ import java.util.List;
  * @param forceful whether it is reached only through a choice that a second person must confirm
  * @param mark how it differs from the shipped runbook: {@code added}, {@code changed} or {@code removed}
  * @param shipped what the shipped runbook has in place of a changed step
+ * @param script null unless the command runs a script
  */
 public record DrawnStep(
         String name,
@@ -32,7 +35,8 @@ public record DrawnStep(
         String status,
         boolean forceful,
         String mark,
-        String shipped) {
+        String shipped,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PlannedScript script) {
 
     public DrawnStep {
         nodes = List.copyOf(nodes);

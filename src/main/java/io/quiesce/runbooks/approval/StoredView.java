@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The JSON of a {@link PlanView} with the plan's fingerprint, as it is stored in the body of a plan. Immutable. */
@@ -19,6 +20,7 @@ public final class StoredView {
     public static final int MAX_ROWS = 200;
 
     private static final String KEY = "view";
+    private static final String SCRIPTS = "scripts";
     private static final String SUBJECT = "the plan of a run";
 
     /** For each list, the column in which a form's table says that it was cut. */
@@ -81,6 +83,11 @@ public final class StoredView {
         return json.path("hash").asText();
     }
 
+    /** Adds the text of each script by its name, once for all steps. The steps hold the digests of these texts. */
+    public StoredView withScripts(Map<String, String> texts) {
+        return texts.isEmpty() ? this : new StoredView(whole().set(SCRIPTS, Json.treeOf(new TreeMap<>(texts))));
+    }
+
     public ObjectNode whole() {
         return json.deepCopy();
     }
@@ -107,6 +114,7 @@ public final class StoredView {
         view.set(
                 "findings",
                 Json.treeOf(Stream.of(findings).map(ShownFinding::abridged).toList()));
+        view.remove(SCRIPTS);
         view.path("steps").forEach(step -> ((ObjectNode) step).remove("drawn"));
         view.path("cut").forEachEntry((list, length) -> {
             String notice = "Not shown here, but covered by the approval: %s. The whole plan is at /runs/%s/plan"

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.deploy;
 
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -77,13 +78,14 @@ public final class DeployedDiagram {
         ProcessDefinition definition = repository.getObject().getProcessDefinition(definitionId);
         return new Drawn(
                 definition.getName() == null ? definition.getKey() : definition.getName(),
-                DrawnRunbook.of(definition.getKey(), filesOf(definitionId), shippedDiagrams(), steps));
+                DrawnRunbook.of(definition.getKey(), filesOf(definitionId), shippedFiles(), steps));
     }
 
     /** Reads those in the jar, because an editor can change the folder that overrides them. */
-    private static Map<String, FileText> shippedDiagrams() {
+    private static Map<String, FileText> shippedFiles() {
         Map<String, FileText> files = new TreeMap<>();
         RunbookFiles.diagramsInJar().texts().forEach((name, text) -> files.put(name, FileText.of(text)));
+        RunbookFiles.scriptsInJar().forEach((name, text) -> files.put(ScriptFiles.PLACE + name, FileText.of(text)));
         return files;
     }
 }

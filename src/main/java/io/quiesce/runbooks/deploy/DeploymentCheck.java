@@ -3,6 +3,7 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent;
 import io.quiesce.runbooks.folder.FolderFiles;
@@ -13,6 +14,7 @@ import io.quiesce.runbooks.rules.checks.LimitRules;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Submission;
 import io.quiesce.runbooks.rules.model.Violation;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.persistence.deploy.Deployer;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ResourceEntity;
+import org.camunda.bpm.engine.repository.ResourceTypes;
 import org.springframework.stereotype.Component;
 
 /**
@@ -57,6 +61,7 @@ public final class DeploymentCheck implements Deployer {
         }
         dropEmptyTenant(deployment);
         Map<String, FileText> files = withinLimits(deployment);
+        addShippedScripts(deployment, files);
         List<Violation> violations =
                 new ArrayList<>(rules.violations(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
         if (violations.stream().map(Violation::rule).anyMatch(BEYOND_LIMITS::contains)) {
@@ -97,6 +102,29 @@ public final class DeploymentCheck implements Deployer {
         return files;
     }
 
+    /** Copies the shipped scripts that an upload needs into it, so that its runs keep them through an upgrade. */
+    private void addShippedScripts(DeploymentEntity deployment, Map<String, FileText> files) {
+        List<String> diagrams = files.entrySet().stream()
+                .filter(file -> FileKind.of(file.getKey(), file.getValue().text()) == FileKind.DIAGRAM)
+                .map(file -> file.getValue().text())
+                .toList();
+        new ScriptFiles(files)
+                .completion(diagrams, shipped.readScripts().texts())
+                .forEach((name, text) -> {
+                    ResourceEntity resource = new ResourceEntity();
+                    resource.setName(name);
+                    resource.setBytes(text.getBytes(StandardCharsets.UTF_8));
+                    resource.setDeploymentId(deployment.getId());
+                    resource.setType(ResourceTypes.REPOSITORY.getValue());
+                    resource.setCreateTime(deployment.getDeploymentTime());
+                    deployment.addResource(resource);
+                    files.put(name, FileText.of(text));
+                    // the engine has queued the submitted files before it calls its deployers
+                    Optional.ofNullable(Context.getCommandContext())
+                            .ifPresent(command -> command.getResourceManager().insertResource(resource));
+                });
+    }
+
     /** Returns the shipped files that the deployment lacks and its runbooks need, directly or through calls. */
     private List<String> neededBeside(Map<String, FileText> files) {
         Map<String, FolderFileContent> given = new TreeMap<>();
@@ -107,7 +135,7 @@ public final class DeploymentCheck implements Deployer {
         });
         return shipped.completing(new FolderFiles(Path.of(""), given)).runbooks().stream()
                 .flatMap(found -> found.runbook().resources().keySet().stream()
-                        .filter(file -> !found.files().containsKey(file)))
+                        .filter(file -> !found.files().containsKey(file) && FileKind.byName(file) != FileKind.OTHER))
                 .distinct()
                 .sorted()
                 .toList();

@@ -14,6 +14,7 @@ public enum DiagramCode implements FindingCode {
             "changed",
             "added",
             "rerouted"),
+    SCRIPT_DIFFERS_FROM_SHIPPED("This script differs from the shipped one."),
     TOO_MANY_STEPS(
             "With its phases the runbook has more than {maximum} steps, which is the maximum for a plan.", "maximum"),
     INVALID_NODES("{reason}", "reason"),

@@ -66,11 +66,13 @@ final class RunbookDeployer implements SmartLifecycle {
         Set<String> inWatchedFolder = watched.runbooks();
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
+        RunbookFiles scripts = shipped.readScripts();
         ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
         List<FolderRefusal> refused = new ArrayList<>(diagrams.faults());
         refused.addAll(forms.faults());
+        refused.addAll(scripts.faults());
         refused.addAll(processes.faults());
-        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts());
+        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts());
         if (all.isEmpty() && refused.isEmpty()) {
             throw new IllegalStateException(
                     "there is no runbook in " + shipped.folder().toAbsolutePath());

@@ -34,8 +34,9 @@ public final class StartForms implements Deployer {
                 .filter(resource -> resource.getName().endsWith("bpmn")
                         || resource.getName().endsWith("bpmn20.xml"))
                 .forEach(resource -> diagrams.put(resource.getName(), text(resource)));
-        List<String> runbooks =
-                Runbook.among(diagrams, Map.of()).stream().map(Runbook::id).toList();
+        List<String> runbooks = Runbook.among(diagrams, Map.of(), Map.of()).stream()
+                .map(Runbook::id)
+                .toList();
         deployment.getResources().values().stream()
                 .filter(resource -> resource.getName().endsWith("form"))
                 .forEach(form -> form.setBytes(filled(text(form), runbooks).getBytes(StandardCharsets.UTF_8)));

@@ -2,11 +2,13 @@ package io.quiesce.runbooks.files;
 
 import java.util.Locale;
 
-/** The limits of diagrams and forms. {@code docs/reference/limits.md} states each of them. */
+/** The limits of diagrams, forms and scripts. {@code docs/reference/limits.md} states each of them. */
 public enum Limit {
     FILES(500, "files", true),
     BYTES(20 * 1024 * 1024, "bytes", true),
     FILE_BYTES(5 * 1024 * 1024, "bytes in one diagram or form", false),
+    SCRIPT_BYTES(256 * 1024, "bytes of a script and what it uses", false),
+    SCRIPT_FILES(20, "files of a script and what it uses", false),
     PROCESSES(200, "processes", true),
     FLOW_NODES(4_000, "tasks, events and gateways", true),
     XML_NODES(250_000, "XML elements and attributes", true),

@@ -57,6 +57,16 @@ public final class SizeCheck {
             count(Limit.FILE_BYTES, bytes);
         }
         count(Limit.FILES, 1);
+        addBytes(name, bytes);
+    }
+
+    /**
+     * Counts the bytes of a file that is counted already.
+     *
+     * @throws LimitExceeded if all files so far go beyond the limit
+     */
+    public void addBytes(String name, long bytes) {
+        file = name;
         count(Limit.BYTES, bytes);
     }
 

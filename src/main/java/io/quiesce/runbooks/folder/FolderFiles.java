@@ -1,9 +1,11 @@
 package io.quiesce.runbooks.folder;
 
+import io.quiesce.command.ScriptNames;
 import io.quiesce.plan.Canonical;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
@@ -25,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A snapshot of the diagrams and forms in a folder.
+ * A snapshot of the diagrams, forms and scripts in a folder.
  *
  * @param contents the files, by their paths within the folder
  */
@@ -35,6 +37,9 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
 
     /** The number of bytes within which the first element of a diagram must begin. */
     private static final int BEGINNING = 8192;
+
+    static final String NO_ORDINARY_FILE = "It is no ordinary file. Put a copy of the file there.";
+    static final String UNREADABLE = "It cannot be read: %s. Let the user that Quiesce runs as read it.";
 
     public FolderFiles {
         contents = new TreeMap<>(contents);
@@ -62,7 +67,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
     }
 
     /**
-     * Reads the watched folder and its subfolders {@code processes} and {@code forms}.
+     * Reads the watched folder and its subfolders {@code processes}, {@code forms}, {@code scripts} and {@code processes/scripts}.
      *
      * @throws IOException if one of these folders cannot be read
      */
@@ -76,7 +81,17 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
                 directlyIn(place, total).contents().forEach((file, content) -> contents.put(prefix + file, content));
             }
         }
+        for (String prefix : List.of("", ScriptFiles.PLACE)) {
+            ScriptFolder.in(folder.resolve(prefix), total)
+                    .forEach((file, content) -> contents.put(prefix + file, content));
+        }
         return new FolderFiles(folder, contents);
+    }
+
+    /** Returns the name by which commands call a file; empty if the path is that of a diagram or a form. */
+    static Optional<String> scriptName(String path) {
+        String name = path.startsWith(ScriptFiles.PLACE) ? path.substring(ScriptFiles.PLACE.length()) : path;
+        return name.startsWith(ScriptNames.FOLDER) ? Optional.of(name) : Optional.empty();
     }
 
     /**
@@ -117,7 +132,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 // opening a named pipe would block until it has a writer
-                return isNamedSo ? unusable("It is no ordinary file. Put a copy of the file there.") : Optional.empty();
+                return isNamedSo ? unusable(NO_ORDINARY_FILE) : Optional.empty();
             }
             if (!isNamedSo && FileKind.of(name, beginning(file)) == FileKind.OTHER) {
                 return Optional.empty();
@@ -133,8 +148,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
             return unusable(excess.getMessage() + " " + LimitExceeded.REMEDY);
         } catch (IOException unreadable) {
             return isNamedSo && Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-                    ? unusable(
-                            "It cannot be read: %s. Let the user that Quiesce runs as read it.".formatted(unreadable))
+                    ? unusable(UNREADABLE.formatted(unreadable))
                     : Optional.empty();
         }
     }
@@ -149,7 +163,7 @@ public record FolderFiles(Path folder, Map<String, FolderFileContent> contents) 
         return Optional.of(new Unusable(why, ""));
     }
 
-    private static FolderFileContent content(byte[] bytes) {
+    static FolderFileContent content(byte[] bytes) {
         String digest = new Canonical(new String(bytes, StandardCharsets.ISO_8859_1)).sha256();
         FileText read = FileText.of(bytes);
         return read.fault()

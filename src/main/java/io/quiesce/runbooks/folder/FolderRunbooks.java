@@ -26,23 +26,31 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         faults = List.copyOf(faults);
     }
 
-    /** Finds the runbooks in a folder, given the shipped diagrams and forms by file name. */
-    static FolderRunbooks of(FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms) {
-        return new FolderMerge(folder).runbooks(diagrams, forms);
+    /** Finds the runbooks in a folder, given the shipped diagrams, forms and scripts by file name. */
+    static FolderRunbooks of(
+            FolderFiles folder, Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
+        return new FolderMerge(folder, new FolderScripts(folder, scripts)).runbooks(diagrams, forms);
     }
 
     /** Merges the folder's files with the shipped files. */
     private static final class FolderMerge {
 
+        private static final String UNUSED =
+                "No runbook in the folder uses it, and one uses only what is deployed with it."
+                        + " Put the runbook that uses it beside it.";
+
         private final Path folder;
+        private final FolderScripts scripts;
         private final Set<String> names = new TreeSet<>();
         private final Set<String> ids = new HashSet<>();
         private final Map<String, String> usable = new TreeMap<>();
         private final List<FolderRefusal> faults = new ArrayList<>();
 
-        FolderMerge(FolderFiles files) {
+        FolderMerge(FolderFiles files, FolderScripts scripts) {
+            this.scripts = scripts;
             this.folder = files.folder();
             Map<String, List<Map.Entry<String, FolderFileContent>>> byName = files.contents().entrySet().stream()
+                    .filter(file -> FolderFiles.scriptName(file.getKey()).isEmpty())
                     .collect(Collectors.groupingBy(
                             file -> FileNames.last(file.getKey()), TreeMap::new, Collectors.toList()));
             names.addAll(byName.keySet());
@@ -73,7 +81,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             faults.addAll(files.faults());
         }
 
-        /** {@link FolderFiles} holds only diagrams and forms, so any file that is not a form is a diagram. */
+        /** The scripts are set apart, so any file that is not a form is a diagram. */
         private static boolean isDiagram(String name) {
             return FileKind.byName(name) != FileKind.FORM;
         }
@@ -90,13 +98,27 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             forms.keySet().removeAll(names);
             forms.entrySet().removeIf(form -> formsHere.contains(Runbook.formIn(form.getKey(), form.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
-            List<FolderRunbook> found = Runbook.among(diagrams, forms).stream()
+            List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all()).stream()
                     // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
                     .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))
                     .toList();
             reportUnused(found, shippedDiagrams, shippedForms);
-            return new FolderRunbooks(found, faults);
+            faults.addAll(scripts.unused(found, UNUSED));
+            return new FolderRunbooks(withUsableScripts(found), faults);
+        }
+
+        private List<FolderRunbook> withUsableScripts(List<FolderRunbook> found) {
+            List<FolderRunbook> deployable = new ArrayList<>();
+            for (FolderRunbook one : found) {
+                List<String> why = scripts.faultsOf(one.runbook());
+                if (why.isEmpty()) {
+                    deployable.add(one);
+                } else {
+                    faults.add(FolderRefusal.ofRunbook(one.runbook().id(), folder, why));
+                }
+            }
+            return deployable;
         }
 
         private void reportUnused(
@@ -106,16 +128,13 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             // people copy whole folders, so don't report unused files that equal the shipped ones
             unused.entrySet().removeAll(shippedDiagrams.entrySet());
             unused.entrySet().removeAll(shippedForms.entrySet());
-            unused.keySet()
-                    .forEach(name -> fault(
-                            name,
-                            "No runbook in the folder uses it, and one uses only what is deployed with it."
-                                    + " Put the runbook that uses it beside it."));
+            unused.keySet().forEach(name -> fault(name, UNUSED));
         }
 
         private Map<String, String> ofFolder(Runbook runbook) {
             return runbook.resources().entrySet().stream()
-                    .filter(resource -> usable.containsKey(FileNames.last(resource.getKey())))
+                    .filter(resource ->
+                            scripts.holds(resource.getKey()) || usable.containsKey(FileNames.last(resource.getKey())))
                     .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         }
     }

@@ -3,6 +3,7 @@ package io.quiesce.runbooks.folder;
 import io.quiesce.basics.Json;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
+import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.xml.ModelInstance;
 
 /**
- * One runbook with all files that must be deployed together: its diagram, the called processes, and their forms.
+ * One runbook with all files that must be deployed together: its diagram, the called processes, their forms and their scripts.
  *
  * @param id the process id
  * @param processes the ids of its own process and of those that it calls, directly or through others
@@ -41,8 +42,10 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
      *
      * @param diagrams the XML of each diagram, by file name
      * @param forms the JSON of each form, by file name
+     * @param scripts the text of each script, by the name that commands use
      */
-    public static List<Runbook> among(Map<String, String> diagrams, Map<String, String> forms) {
+    public static List<Runbook> among(
+            Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
         diagrams.forEach((file, xml) -> {
@@ -58,7 +61,7 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
         forms.forEach((file, text) -> formFiles.put(formIn(file, text), Map.entry(file, text)));
         for (ParsedDiagram diagram : byProcess.values()) {
             if (diagram.process().isCamundaStartableInTasklist()) {
-                runbooks.add(gather(diagram.process(), byProcess, formFiles));
+                runbooks.add(gather(diagram.process(), byProcess, formFiles, scripts));
             }
         }
         runbooks.sort(Comparator.comparing((Runbook runbook) -> callers(runbook.id(), runbooks)));
@@ -96,7 +99,10 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
 
     /** @param formFiles the file name and the text of each form, by its id */
     private static Runbook gather(
-            Process root, Map<String, ParsedDiagram> byProcess, Map<String, Map.Entry<String, String>> formFiles) {
+            Process root,
+            Map<String, ParsedDiagram> byProcess,
+            Map<String, Map.Entry<String, String>> formFiles,
+            Map<String, String> scripts) {
         Map<String, String> resources = new TreeMap<>();
         Set<String> processes = new TreeSet<>();
         Deque<String> open = new ArrayDeque<>(List.of(root.getId()));
@@ -116,6 +122,7 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
                         .forEach(open::push);
             }
         }
+        resources.putAll(ScriptFiles.NONE.completion(resources.values(), scripts));
         return new Runbook(
                 root.getId(), Set.copyOf(processes), Map.copyOf(resources), ExtensionProperty.filled(root, "stack"));
     }

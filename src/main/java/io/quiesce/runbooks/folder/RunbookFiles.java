@@ -1,6 +1,9 @@
 package io.quiesce.runbooks.folder;
 
+import io.quiesce.command.ScriptNames;
 import io.quiesce.runbooks.files.FileKind;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
 import java.io.IOException;
@@ -16,7 +19,7 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The diagrams or the forms that come with Quiesce. A folder beside the application overrides the files in the jar, so
+ * The diagrams, the forms or the scripts that come with Quiesce. A folder beside the application overrides the files in the jar, so
  * that an editor's change takes effect.
  *
  * @param texts the contents, by file name
@@ -45,6 +48,44 @@ public record RunbookFiles(Map<String, String> texts, List<FolderRefusal> faults
         } catch (IOException e) {
             throw new UncheckedIOException("the diagrams in the jar cannot be read", e);
         }
+    }
+
+    /** Reads the scripts in the jar, by the names that commands use. */
+    public static Map<String, String> scriptsInJar() {
+        Map<String, String> texts = new TreeMap<>();
+        String folder = "/" + ScriptFiles.PLACE + ScriptNames.FOLDER;
+        try {
+            for (Resource file :
+                    new PathMatchingResourcePatternResolver().getResources("classpath*:" + folder + "**/*")) {
+                String address = file.getURL().toString();
+                if (file.isReadable() && !address.endsWith(".pyc")) {
+                    String name = ScriptNames.FOLDER + address.substring(address.lastIndexOf(folder) + folder.length());
+                    texts.put(name, file.getContentAsString(StandardCharsets.UTF_8));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the scripts in the jar cannot be read", e);
+        }
+        return texts;
+    }
+
+    /** Reads the scripts in the jar, and over them those beside the diagrams in a folder. */
+    static RunbookFiles scriptsIn(Path folder) {
+        Map<String, String> texts = scriptsInJar();
+        List<FolderRefusal> faults = new ArrayList<>();
+        try {
+            ScriptFolder.in(folder, SizeCheck.ofFolder()).forEach((name, content) -> {
+                if (content instanceof DecodedText text) {
+                    texts.put(name, text.text());
+                } else if (content instanceof Unusable unusable) {
+                    texts.remove(name);
+                    faults.add(FolderRefusal.ofFile(name, folder, unusable.why()));
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException("the scripts in " + folder + " cannot be read", e);
+        }
+        return new RunbookFiles(texts, faults);
     }
 
     private static RunbookFiles inFolder(Path folder, FileKind kind) throws IOException {

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** Reads the diagrams and forms that come with Quiesce, or the folders that replace them. Caches nothing. */
+/** Reads the diagrams, forms and scripts that come with Quiesce, or the folders that replace them. Caches nothing. */
 @Component
 public final class ShippedFiles {
 
@@ -24,11 +24,19 @@ public final class ShippedFiles {
 
     /** Returns the runbooks of a folder, completed with the shipped files that they need. */
     public FolderRunbooks completing(FolderFiles folder) {
-        return FolderRunbooks.of(folder, readDiagrams().texts(), readForms().texts());
+        return FolderRunbooks.of(
+                folder,
+                readDiagrams().texts(),
+                readForms().texts(),
+                readScripts().texts());
     }
 
     public RunbookFiles readDiagrams() {
         return RunbookFiles.in(processes, "processes", FileKind.DIAGRAM);
+    }
+
+    public RunbookFiles readScripts() {
+        return RunbookFiles.scriptsIn(processes);
     }
 
     public RunbookFiles readForms() {

@@ -16,6 +16,7 @@ import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ParameterRules;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
 import io.quiesce.runbooks.rules.checks.ReviewedException;
+import io.quiesce.runbooks.rules.checks.ScriptRules;
 import io.quiesce.runbooks.rules.checks.StepRules;
 import io.quiesce.runbooks.rules.checks.Timers;
 import io.quiesce.runbooks.rules.checks.VariableRules;
@@ -87,6 +88,7 @@ public final class RunbookRules implements DeploymentRules {
             case UNKNOWN_RUNBOOK -> ProcessRules.unknownRunbook(contents);
             case UNCALLED_PHASE -> CallRules.uncalledPhase(contents);
             case MISSING_PROCESS -> CallRules.missingProcess(contents);
+            case UNUSABLE_SCRIPT -> ScriptRules.unusableScript(contents);
             case CALL_BINDING -> CallRules.callBinding(contents);
             case HISTORY_TIME_TO_LIVE -> ProcessRules.historyTimeToLive(contents);
             case TEXT_TOO_LONG -> Lengths.textTooLong(contents);

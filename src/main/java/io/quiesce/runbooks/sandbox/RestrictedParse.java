@@ -1,9 +1,11 @@
 package io.quiesce.runbooks.sandbox;
 
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.runbooks.rules.checks.StoredTextKind;
 import io.quiesce.runbooks.rules.model.AllowedMarkup;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.camunda.bpm.engine.delegate.Expression;
 import org.camunda.bpm.engine.impl.bpmn.behavior.CallableElementActivityBehavior;
@@ -18,8 +20,9 @@ import org.camunda.bpm.engine.impl.task.TaskDefinition;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 
 /**
- * The engine's parser of a diagram, with two changes. It never sees an extension that {@link AllowedMarkup} does not
- * list: the engine instantiates some classes already while it parses. And each computed name fits its column.
+ * The engine's parser of a diagram, with three changes. It never sees an extension that {@link AllowedMarkup} does not
+ * list: the engine instantiates some classes already while it parses. Each computed name fits its column. And a
+ * call may leave the optional fields of its template empty.
  *
  * <p>A new deployment with such an extension is refused. An old one still loads, so that its runs can go on.
  */
@@ -116,6 +119,8 @@ final class RestrictedParse extends BpmnParse {
 
     @Override
     public ActivityImpl parseCallActivity(Element element, ScopeImpl scope, boolean isMultiInstance) {
+        Optional.ofNullable(element.element("extensionElements"))
+                .ifPresent(extensions -> extensions.elements().removeIf(RestrictedParse::isEmptyOptionalMapping));
         ActivityImpl call = super.parseCallActivity(element, scope, isMultiInstance);
         if (call.getActivityBehavior() instanceof CallableElementActivityBehavior behavior
                 && behavior.getCallableElement().getBusinessKeyValueProvider() instanceof ElValueProvider provider
@@ -123,5 +128,17 @@ final class RestrictedParse extends BpmnParse {
             provider.setExpression(key.asText(StoredTextKind.BUSINESS_KEY));
         }
         return call;
+    }
+
+    private static boolean isEmptyOptionalMapping(Element mapping) {
+        String target = mapping.attribute("target", "");
+        return switch (mapping.getTagName()) {
+            case "in" ->
+                GivenByCall.MAY_BE_EMPTY.contains(target)
+                        && mapping.attribute("source", "").isEmpty()
+                        && mapping.attribute("sourceExpression", "").isEmpty();
+            case "out" -> target.isEmpty() && GivenByCall.ANSWER.equals(mapping.attribute("source"));
+            default -> false;
+        };
     }
 }

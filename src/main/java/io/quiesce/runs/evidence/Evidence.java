@@ -42,7 +42,8 @@ public final class Evidence {
     private static final String COMMANDS =
             """
             select no, step, node, kind, line, input, person, sent_at, ended_at, outcome, exit_code,
-                coalesce(detail, '') as detail, (%s) as is_change
+                coalesce(detail, '') as detail, (%s) as is_change, sentence, script_sha256,
+                (select t.bytes from script_text t where t.sha256 = c.script_sha256) as script_bytes
             from command c"""
                     .formatted(ACTS);
 
@@ -193,7 +194,8 @@ public final class Evidence {
                 row.getString("kind"),
                 row.getBoolean("is_change"),
                 row.getString("line"),
-                digest(row.getString("input")),
+                row.getString("sentence"),
+                inputDigest(row),
                 row.getString("person"),
                 sent,
                 ended,
@@ -205,7 +207,12 @@ public final class Evidence {
                 null);
     }
 
-    private static @Nullable InputDigest digest(String text) {
+    private static @Nullable InputDigest inputDigest(ResultSet row) throws SQLException {
+        String script = row.getString("script_sha256");
+        if (script != null) {
+            return new InputDigest(row.getLong("script_bytes"), script);
+        }
+        String text = row.getString("input");
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         return text.isEmpty() ? null : new InputDigest(bytes.length, Sha256.of(bytes));
     }
@@ -247,18 +254,27 @@ public final class Evidence {
                 .optional();
     }
 
-    /** Returns a command's standard input; empty if it had none. */
+    /** Returns a command's standard input, or the text of its script; empty if it had neither. */
     public Optional<String> input(String runId, long number) {
-        return jdbc.sql("select input from command where root_id = ? and no = ? and input <> ''")
+        return jdbc.sql(
+                        """
+                        select coalesce(t.text, c.input) from command c
+                        left join script_text t on t.sha256 = c.script_sha256
+                        where c.root_id = ? and c.no = ? and (c.input <> '' or t.sha256 is not null)""")
                 .params(runId, number)
                 .query(String.class)
                 .optional();
     }
 
-    /** Returns the distinct standard inputs of a run's commands. */
+    /** Returns the distinct standard inputs and scripts of a run's commands. */
     public List<ExportedInput> inputs(String runId) {
-        return jdbc.sql("select distinct input from command where root_id = ? and input <> ''")
-                .param(runId)
+        return jdbc.sql(
+                        """
+                        select distinct input from command where root_id = :root and input <> ''
+                        union all
+                        select text from script_text
+                        where sha256 in (select script_sha256 from command where root_id = :root)""")
+                .param("root", runId)
                 .query((row, index) -> new ExportedInput(Sha256.of(row.getString(1)), row.getString(1)))
                 .list();
     }

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stepName the step's label in the diagram
  * @param change whether it may have changed something; false for a read-only command and a query to a BMC
- * @param input null if it was given nothing to read
+ * @param sentence the first comment line of its script; null if it ran none
+ * @param input its standard input, or its script with the files that it uses; null if it has neither
  * @param millis how long it took; null while it is not over
  * @param outcome how it ended; null while it is not known
  * @param exit the exit code, if it answered with one
@@ -21,6 +22,7 @@ public record ListedCommand(
         String kind,
         boolean change,
         String line,
+        @Nullable String sentence,
         @Nullable InputDigest input,
         String person,
         Instant sent,
@@ -34,7 +36,7 @@ public record ListedCommand(
 
     ListedCommand withOutputs(@Nullable ListedOutput out, @Nullable ListedOutput err) {
         return new ListedCommand(
-                no, step, stepName, node, kind, change, line, input, person, sent, ended, millis, outcome, exit, detail,
-                out, err);
+                no, step, stepName, node, kind, change, line, sentence, input, person, sent, ended, millis, outcome,
+                exit, detail, out, err);
     }
 }

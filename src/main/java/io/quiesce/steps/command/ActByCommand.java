@@ -1,5 +1,6 @@
 package io.quiesce.steps.command;
 
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
@@ -10,7 +11,6 @@ import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run the command",
         internal = true,
-        text = "Runs one command that changes something. The call of its phase names the command.",
+        text = "Runs the command that the call of its phase names.",
         check = CommandInputs.OfAct.class,
         inputs = {
             @Described.Input(
@@ -27,14 +27,15 @@ import org.springframework.stereotype.Component;
                     group = "Where",
                     text = "Where the command runs. " + InputHelp.NODES,
                     kind = InputKind.NODES,
-                    required = true,
                     variable = true,
+                    required = true,
                     ofCall = true),
             @Described.Input(
                     name = "atOnce",
                     label = "On how many nodes at a time",
                     group = "Where",
-                    text = "all: on all of them together. 1: on one after the other. 2 or more: on so many at a time.",
+                    text = "all: on all of them together. 1: on one after the other. 2 or more: on so many at a time."
+                            + " any: on the first that answers. A script passes to the next node by exit code 69.",
                     kind = InputKind.TEXT,
                     variable = true,
                     pattern = CommandPace.PATTERN,
@@ -45,31 +46,114 @@ import org.springframework.stereotype.Component;
                     name = "command",
                     label = "Command",
                     group = "What",
-                    text = "What to run. "
-                            + InputHelp.COMMAND
+                    text = "What to run. " + InputHelp.COMMAND
+                            + " {{each}} is the node that runs it. Write no quotes around a value."
                             + " A person may have it sent again where it failed, so make it safe to repeat.",
                     kind = InputKind.TEXT,
-                    required = true,
                     variable = true,
+                    required = true,
                     pattern = CommandInputs.COMMAND,
                     message = CommandInputs.ONE_LINE,
+                    ofCall = true),
+            @Described.Input(
+                    name = "acts",
+                    label = "Does it change something?",
+                    group = "What",
+                    text =
+                            "You must choose. no: a read-only command, which is killed at its timeout. yes: a change, which needs the"
+                                    + " approval, starts once on each node, and keeps running after its timeout.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {"no", "yes"},
                     ofCall = true),
             @Described.Input(
                     name = "within",
                     label = "Timeout",
                     group = "What",
-                    text = "How long the command may take. The maximum is P7D.",
+                    text =
+                            "How long the command may take. The maximum is PT10M for a read-only command, P7D for a change.",
                     kind = InputKind.DURATION,
                     variable = true,
                     defaultValue = "PT10M",
+                    ofCall = true),
+            @Described.Input(
+                    name = "exitCodes",
+                    label = "Exit codes that are as expected",
+                    group = "Outcome",
+                    text = "Numbers separated by commas.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = CommandInputs.EXIT_CODES,
+                    message = "is not a list of exit codes such as 0, 3",
+                    defaultValue = "0",
+                    ofCall = true),
+            @Described.Input(
+                    name = "onFailure",
+                    label = "If it ends otherwise",
+                    group = "Outcome",
+                    text = "ask: a person decides how to go on. note: the run says so and goes on.",
+                    kind = InputKind.CHOICE,
+                    variable = true,
+                    choices = {ActByCommand.ASK, "note"},
+                    defaultValue = ActByCommand.ASK,
+                    ofCall = true),
+            @Described.Input(
+                    name = "before",
+                    label = "Check before each node",
+                    group = "Pace",
+                    text = "Must exit 0 before the command is sent to a node. {{each}} is that node.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
+                    ofCall = true),
+            @Described.Input(
+                    name = "after",
+                    label = "Check after each node",
+                    group = "Pace",
+                    text = "Must exit 0 before the next node may follow. It is polled until the timeout.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE,
+                    ofCall = true),
+            @Described.Input(
+                    name = "askOn",
+                    label = "Where the checks run",
+                    group = "Pace",
+                    text = "The first of these nodes that answers. Empty: the node itself.",
+                    kind = InputKind.NODES,
+                    variable = true,
+                    ofCall = true),
+            @Described.Input(
+                    name = "answer",
+                    label = "What is the answer?",
+                    group = "Answer",
+                    text = "text: all that it prints. lines: each line is a value. code: the exit code. "
+                            + "/name/of/field: a field of the JSON document that it prints; a list has several values.",
+                    kind = InputKind.TEXT,
+                    variable = true,
+                    pattern = AnswerForm.PATTERN,
+                    message = "is neither text, lines, code nor the way to a field such as /a/b",
+                    defaultValue = AnswerForm.TEXT,
+                    ofCall = true),
+            @Described.Input(
+                    name = "keepAs",
+                    label = "Keep the answer as",
+                    group = "Answer",
+                    text =
+                            "A name for it, if it is needed. Gateways read it as ${name}, and later commands as {{name}}. Several "
+                                    + "nodes have to give the same answer. It is empty if the command fails.",
+                    kind = InputKind.NAME,
+                    variable = true,
                     ofCall = true)
         },
+        sets = @Described.Sets(name = GivenByCall.ANSWER, text = "the answer, if the call keeps it"),
         destructive = true)
 @Component
 public final class ActByCommand implements Step {
 
-    /** The only inputs passed on. Other inputs would come from process variables, which users can write. */
-    public static final Set<String> OF_CALL = Set.of("nodes", "atOnce", "command", "within");
+    static final String ASK = "ask";
 
     private final DrawnCommand command;
 
@@ -80,8 +164,9 @@ public final class ActByCommand implements Step {
     @Override
     public Outcome run(StepContext context) {
         Map<String, String> given = new TreeMap<>(context.inputs());
-        given.keySet().retainAll(OF_CALL);
-        given.put("acts", "yes");
-        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND);
+        // calls of earlier releases do not say, and always make a change
+        given.putIfAbsent("acts", "yes");
+        given.replace("onFailure", ASK, "raise");
+        return command.run(context.with(given), SharedSteps.ACT_BY_COMMAND, name -> GivenByCall.ANSWER);
     }
 }

@@ -3,17 +3,19 @@ package io.quiesce.steps.command;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Runs the checks before and after a command of a diagram. Each method returns the nodes whose check does not hold. */
-record CommandChecks(CommandOrder order, CommandRunner runner, FanOut fanOut) {
+record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
 
     /** @param isSilence whether the check failed because no node answered */
     record FailedCheck(String why, boolean isSilence) {}
@@ -42,16 +44,25 @@ record CommandChecks(CommandOrder order, CommandRunner runner, FanOut fanOut) {
     }
 
     private Optional<FailedCheck> check(String when, String line, Target about) {
-        String silence = "";
-        for (Target place : order.pace().askedAbout(about)) {
-            Command command = order.check(when, line, about);
-            CommandResult result = runner.run(place, command);
-            if (result instanceof Exited exited && exited.isAnswer()) {
-                String no = "'%s' says no (%s)".formatted(command.line(), Reading.endingText(result));
+        Command command = order.check(when, line, about);
+        Function<Target, CommandResult> ask = place -> scripts.runner().run(place, command);
+        List<Target> askedOn = order.pace().askedOn();
+        Map<Target, CommandResult> results = askedOn.isEmpty()
+                ? Map.of(about, ask.apply(about))
+                : scripts.firstAnswer(line, askedOn, ask, CommandChecks::isAnswer);
+        List<String> silences = new ArrayList<>();
+        for (Map.Entry<Target, CommandResult> one : results.entrySet()) {
+            if (one.getValue() instanceof Exited exited && exited.isAnswer()) {
+                String no = "'%s' says no (%s)".formatted(command.line(), Reading.endingText(exited));
                 return exited.ok() ? Optional.empty() : Optional.of(new FailedCheck(no, false));
             }
-            silence = place.node() + ": " + Reading.endingText(result);
+            silences.add(one.getKey().node() + ": " + Reading.endingText(one.getValue()));
         }
-        return Optional.of(new FailedCheck("nobody could say whether '%s' holds (%s)".formatted(line, silence), true));
+        String why = "nobody could say whether '%s' holds (%s)".formatted(line, String.join("; ", silences));
+        return Optional.of(new FailedCheck(why, true));
+    }
+
+    private static boolean isAnswer(CommandResult result) {
+        return result instanceof Exited exited && exited.isAnswer();
     }
 }

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
@@ -68,8 +69,8 @@ final class CommandTurns {
         }
     }
 
-    Round next(StepContext context, CommandOrder order) {
-        CurrentTurn turn = new CurrentTurn(context, order);
+    Round next(StepContext context, CommandOrder order, RunScripts scripts) {
+        CurrentTurn turn = new CurrentTurn(context.with(scripts.runner()), order, scripts);
         Round round = turn.take();
         if (order.acts() && round.again().isEmpty()) {
             retries.ended(context, order, turn.progress, round.failure());
@@ -82,13 +83,15 @@ final class CommandTurns {
 
         private final StepContext context;
         private final CommandOrder order;
+        private final RunScripts scripts;
         private final CommandChecks checks;
         private CommandProgress progress;
 
-        CurrentTurn(StepContext context, CommandOrder order) {
+        CurrentTurn(StepContext context, CommandOrder order, RunScripts scripts) {
+            this.scripts = scripts;
             this.context = context;
             this.order = order;
-            this.checks = new CommandChecks(order, context.runner(), context.fanOut());
+            this.checks = new CommandChecks(order, scripts, context.fanOut());
             this.progress = retries.progress(context, order, checks);
         }
 
@@ -152,9 +155,17 @@ final class CommandTurns {
         }
 
         private Round sendAndJudge(List<Target> allowed, Map<Target, CommandResult> known, Duration waited) {
+            boolean isPoll = order.pace().isAny() && !progress.begun().isEmpty();
             Map<Target, CommandResult> results = new LinkedHashMap<>(known);
             results.putAll(order.pace().isAny() ? sendUntilOneAnswers(allowed, waited) : send(allowed, waited));
             keepExits(results);
+            if (isPoll
+                    && progress.begun().isEmpty()
+                    && order.targets().size() > 1
+                    && waited.compareTo(order.within()) < 0) {
+                // the script has declined since the last round, and the other nodes have not been asked in this one
+                return Round.again(Duration.ZERO);
+            }
             if (order.isOpen(results, waited)) {
                 return Round.again(CommandOrder.pause(waited));
             }
@@ -220,15 +231,9 @@ final class CommandTurns {
 
         /** Tries the nodes in order until one answers. */
         private Map<Target, CommandResult> sendUntilOneAnswers(List<Target> targets, Duration waited) {
-            Map<Target, CommandResult> results = new LinkedHashMap<>();
-            for (Target target : targets) {
-                Map<Target, CommandResult> result = send(List.of(target), waited);
-                if (result.values().stream().allMatch(order::isFinal)) {
-                    return result;
-                }
-                results.putAll(result);
-            }
-            return results;
+            Function<Target, CommandResult> ask = target ->
+                    Objects.requireNonNull(send(List.of(target), waited).get(target));
+            return scripts.firstAnswer(order.line(), targets, ask, order::isFinal);
         }
 
         private Map<Target, CommandResult> send(List<Target> targets, Duration waited) {
@@ -249,6 +254,9 @@ final class CommandTurns {
                     (target, result) -> earlier.contains(target.node()) && result instanceof NotStarted silent
                             ? new ConnectionLost(silent.why(), Output.EMPTY, Output.EMPTY)
                             : result);
+            if (order.pace().isAny()) {
+                results.replaceAll((target, result) -> scripts.unlessDeclined(order.line(), result));
+            }
             targets.stream()
                     .filter(target -> results.get(target) instanceof NotStarted)
                     .forEach(idle -> begun.remove(idle.node()));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Component;
 
 /** Runs a diagram's command line on nodes, for {@link RunCommand} and {@link ActByCommand}. */
@@ -24,50 +25,57 @@ final class DrawnCommand {
     private final RunValues values;
     private final CommandTurns turns;
     private final AnyPlan plans;
+    private final DeployedScripts scripts;
 
-    DrawnCommand(RunValues values, CommandTurns turns, AnyPlan plans) {
+    DrawnCommand(RunValues values, CommandTurns turns, AnyPlan plans, DeployedScripts scripts) {
         this.values = values;
         this.turns = turns;
         this.plans = plans;
+        this.scripts = scripts;
     }
 
-    /** @param bean the bean name of the step in the diagram */
-    Outcome run(StepContext context, String bean) {
+    /**
+     * @param bean the bean name of the step in the diagram
+     * @param variable maps the name of the answer to the process variable that gets it
+     */
+    Outcome run(StepContext context, String bean, UnaryOperator<String> variable) {
         RunScope scope = RunScope.of(context);
         CommandOrder order =
                 CommandOrderReader.read(context, scope, values.of(scope)).without(scope.leaveOut());
         if (order.targets().isEmpty()) {
-            return keepAnswer(context, order, List.of());
+            return keepAnswer(context, order, variable, List.of());
         }
         if (order.acts()) {
             plans.require(context, bean);
         }
-        CommandTurns.Round round = turns.next(context, order);
+        CommandTurns.Round round = turns.next(context, order, scripts.of(context));
         if (round.again().isPresent()) {
             return Outcome.again(round.again().get());
         }
         if (round.failure().isPresent()) {
-            return failed(context, order, round.failure().get());
+            return failed(context, order, variable, round.failure().get());
         }
         Set<List<String>> different = new HashSet<>(round.answers().values());
         if (different.size() > 1) {
-            return failed(context, order, disagreement(order, round.answers()));
+            return failed(context, order, variable, disagreement(order, round.answers()));
         }
-        return keepAnswer(context, order, different.stream().findFirst().orElse(List.of()));
+        return keepAnswer(
+                context, order, variable, different.stream().findFirst().orElse(List.of()));
     }
 
-    private Outcome failed(StepContext context, CommandOrder order, Failure failure) {
-        return Outcome.failed(failure, keepAnswer(context, order, List.of()));
+    private Outcome failed(StepContext context, CommandOrder order, UnaryOperator<String> variable, Failure failure) {
+        return Outcome.failed(failure, keepAnswer(context, order, variable, List.of()));
     }
 
     /** Stores the answer for later commands and the diagram. Even an empty answer must replace the previous one. */
-    private Outcome.Done keepAnswer(StepContext context, CommandOrder order, List<String> answer) {
+    private Outcome.Done keepAnswer(
+            StepContext context, CommandOrder order, UnaryOperator<String> variable, List<String> answer) {
         Optional<String> name = order.expected().keepAs();
         if (name.isEmpty()) {
             return new Outcome.Done(Map.of(), Map.of());
         }
         values.keep(context.runId(), name.get(), answer);
-        return new Outcome.Done(Map.of(name.get(), String.join(" ", answer)), Map.of());
+        return new Outcome.Done(Map.of(variable.apply(name.get()), String.join(" ", answer)), Map.of());
     }
 
     private static Failure disagreement(CommandOrder order, Map<String, List<String>> answers) {

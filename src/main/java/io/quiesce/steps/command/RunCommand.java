@@ -150,6 +150,6 @@ public final class RunCommand implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        return command.run(context, SharedSteps.RUN_COMMAND);
+        return command.run(context, SharedSteps.RUN_COMMAND, name -> name);
     }
 }

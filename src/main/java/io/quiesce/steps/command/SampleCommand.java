@@ -132,11 +132,13 @@ final class SampleCommand implements Step {
     private final ChosenNodes nodes;
     private final RunValues values;
     private final Drains drains;
+    private final DeployedScripts deployed;
 
-    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains) {
+    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains, DeployedScripts deployed) {
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
+        this.deployed = deployed;
     }
 
     @Override
@@ -145,8 +147,9 @@ final class SampleCommand implements Step {
         List<Target> targets = nodes.of(context, scope);
         String line = context.input("command");
         Map<String, List<String>> placeholders = values.of(scope);
+        RunScripts scripts = deployed.of(context);
         Function<Target, CommandResult> ask =
-                target -> context.runner().run(target, command(line, target, placeholders));
+                target -> scripts.runner().run(target, command(line, target, placeholders));
         CommandInputs.valueFault(line, scope, placeholders).ifPresent(fault -> {
             throw refusal(line, fault);
         });
@@ -156,9 +159,7 @@ final class SampleCommand implements Step {
         if (poll.asksEvery() && !targets.isEmpty()) {
             context.fanOut().over(targets, ask).forEach(poll::add);
         } else {
-            for (int i = 0; i < targets.size() && poll.left.isEmpty(); i++) {
-                poll.add(targets.get(i), ask.apply(targets.get(i)));
-            }
+            scripts.firstAnswer(line, targets, ask, poll::isAnswer).forEach(poll::add);
         }
         return poll.outcome(targets.size());
     }
@@ -196,6 +197,19 @@ final class SampleCommand implements Step {
                     && !"first".equals(context.inputs().get("ask"));
         }
 
+        /** An unreadable answer counts, so that {@link #add} reports it. */
+        boolean isAnswer(CommandResult result) {
+            try {
+                return result instanceof Exited exited && work(exited).isPresent();
+            } catch (IllegalArgumentException unreadable) {
+                return true;
+            }
+        }
+
+        private Optional<OutstandingWork> work(Exited exited) {
+            return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+        }
+
         void add(Target target, CommandResult result) {
             Optional<OutstandingWork> work = result instanceof Exited exited ? read(target, exited) : Optional.empty();
             if (work.isEmpty()) {
@@ -214,7 +228,7 @@ final class SampleCommand implements Step {
 
         private Optional<OutstandingWork> read(Target target, Exited exited) {
             try {
-                return OutstandingWork.of(context.inputs().getOrDefault("left", AnswerForm.CODE), line(), exited);
+                return work(exited);
             } catch (IllegalArgumentException unreadable) {
                 throw new StepRefused(
                         failure(UNREADABLE_ANSWER, Map.of(target, String.valueOf(unreadable.getMessage()))));

@@ -1,7 +1,6 @@
 package io.quiesce.steps.hosts;
 
 import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Programs;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
@@ -99,13 +98,13 @@ public final class HostCheck {
         List<DrawnAct> acts = diagrams.of(runId).acts();
         List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
         Map<Target, InspectedHost> up = new TreeMap<>();
-        probe.at(scope.targets(List.copyOf(probed)), programs(acts, scope), runner)
-                .forEach((target, reading) -> {
-                    reading.asOptional().ifPresent(host -> up.put(target, host));
-                    if (!scope.leaveOut().has(target.node())) {
-                        findings.addAll(findingsOf(target.node(), reading, mayBeOff));
-                    }
-                });
+        NeededPrograms programs = new NeededPrograms(acts, scope);
+        probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner).forEach((target, reading) -> {
+            reading.asOptional().ifPresent(host -> up.put(target, host));
+            if (!scope.leaveOut().has(target.node())) {
+                findings.addAll(findingsOf(target.node(), reading, mayBeOff, programs));
+            }
+        });
         findings.addAll(machines.keep(
                 runId, scope, up.values().stream().map(InspectedHost::seen).toList()));
         findings.addAll(tools.lacking(scope.leaveOut().remainingTargets(List.copyOf(up.keySet())), runner));
@@ -143,28 +142,6 @@ public final class HostCheck {
                         .toList();
     }
 
-    /** Returns the programs that each node needs, as far as the commands of the diagram show it. */
-    static Map<String, Set<String>> programs(List<DrawnAct> acts, RunScope scope) {
-        Map<String, Set<String>> programs = new TreeMap<>();
-        for (DrawnAct act : acts) {
-            Map<String, String> inputs = act.inputs();
-            List<String> nodes = scope.selectedNodes(inputs.getOrDefault("nodes", ""));
-            String askOn = inputs.getOrDefault("askOn", "");
-            List<String> checkingNodes = askOn.isBlank() ? nodes : scope.selectedNodes(askOn);
-            addPrograms(inputs.getOrDefault("command", ""), nodes, programs);
-            addPrograms(inputs.getOrDefault("before", ""), checkingNodes, programs);
-            addPrograms(inputs.getOrDefault("after", ""), checkingNodes, programs);
-        }
-        return programs;
-    }
-
-    private static void addPrograms(String line, List<String> nodes, Map<String, Set<String>> programs) {
-        for (String program : Programs.of(line)) {
-            nodes.forEach(node ->
-                    programs.computeIfAbsent(node, any -> new TreeSet<>()).add(program));
-        }
-    }
-
     /** Returns the nodes that the diagram shuts down. */
     static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
         Set<String> going = new TreeSet<>();
@@ -176,7 +153,8 @@ public final class HostCheck {
         return going;
     }
 
-    static List<Finding> findingsOf(String node, Reading<InspectedHost> reading, boolean mayBeOff) {
+    static List<Finding> findingsOf(
+            String node, Reading<InspectedHost> reading, boolean mayBeOff, NeededPrograms programs) {
         if (reading instanceof Reading.NotRead<InspectedHost> silent) {
             FindingSeverity severity = mayBeOff ? FindingSeverity.INFORMS : FindingSeverity.BLOCKS;
             return List.of(Finding.of(severity, node, HostCode.NO_ANSWER, silent.why()));
@@ -188,10 +166,7 @@ public final class HostCheck {
                     Finding.needsConsent(node, HostCode.CLOCK_SKEW, seen.skew().toSeconds())
                             .ofKind("clock"));
         }
-        if (!seen.lacks().isEmpty()) {
-            // only informs, since the programs are guessed from the words of the command line
-            findings.add(Finding.informs(node, HostCode.PROGRAMS_SEEM_MISSING, seen.lacks()));
-        }
+        findings.addAll(programs.findings(node, seen.lacks()));
         return findings;
     }
 }

@@ -9,6 +9,10 @@ public enum HostCode implements FindingCode {
     NO_ANSWER("The node does not answer: {reason}.", "reason"),
     CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
     PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
+    INTERPRETER_MISSING(
+            "The interpreter {interpreter} is missing. Install it, for these scripts: {scripts}.",
+            "interpreter",
+            "scripts"),
     TOOLS_MISSING("Programs are missing that every command needs: {programs}. Install them.", "programs"),
     UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install"
             + " procps, or put it first in PATH."),

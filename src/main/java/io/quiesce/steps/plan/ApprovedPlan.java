@@ -85,7 +85,7 @@ public final class ApprovedPlan implements ApprovedPlans {
         PlanView whole = DrawnPlanView.addTo(view, own);
         String viewDigest = whole.digest();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
-        StoredView stored = StoredView.of(whole, hash);
+        StoredView stored = StoredView.of(whole, hash).withScripts(own.scripts());
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
         plans.keep(runId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);

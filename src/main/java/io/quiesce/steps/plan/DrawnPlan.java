@@ -2,14 +2,16 @@ package io.quiesce.steps.plan;
 
 import io.quiesce.plan.Finding;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of a plan that lists the commands an editor wrote into the diagram. A person approves this list. Pure.
  *
  * @param rows one for each command, in the order in which a run reaches them
  * @param findings findings about these commands, such as why one cannot be carried out
+ * @param scripts the text of each script and of each file that one uses, by name
  */
-public record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
+public record DrawnPlan(List<DrawnRow> rows, List<Finding> findings, Map<String, String> scripts) {
 
     /** Marks the start of a value that is not known yet. */
     public static final String GAP = "‹";
@@ -17,5 +19,10 @@ public record DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
     public DrawnPlan {
         rows = List.copyOf(rows);
         findings = List.copyOf(findings);
+        scripts = Map.copyOf(scripts);
+    }
+
+    public DrawnPlan(List<DrawnRow> rows, List<Finding> findings) {
+        this(rows, findings, Map.of());
     }
 }

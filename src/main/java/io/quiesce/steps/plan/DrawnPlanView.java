@@ -4,6 +4,7 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.approval.DrawnStep;
 import io.quiesce.runbooks.approval.PlanRow;
 import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.PlannedScript;
 import io.quiesce.runbooks.approval.ShownFinding;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +62,14 @@ final class DrawnPlanView {
                 row.status().label(),
                 row.forceful(),
                 row.mark().label(),
-                row.review().difference());
+                row.review().difference(),
+                script(row));
         return new PlanRow(order, row.where(), null, row.description(withPlace), row.kind(), step);
+    }
+
+    private static @Nullable PlannedScript script(DrawnRow row) {
+        PlannedScript script = row.details().script();
+        return script != null && row.mark() == RowMark.REMOVED ? script.withoutFiles() : script;
     }
 
     private static String purpose(DrawnRow.Part part) {

@@ -1,7 +1,9 @@
 package io.quiesce.steps.plan;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.approval.PlannedScript;
 import io.quiesce.steps.support.CommandPace;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,7 @@ public record DrawnRow(
      * @param repeat how often it runs; empty if once
      * @param parallel the parallel branch that it is in; empty if none
      * @param power the power state of the nodes afterwards; null if the usual course of the run leaves it as it is
+     * @param script null unless the command runs a script
      */
     public record Details(
             List<String> path,
@@ -64,10 +67,12 @@ public record DrawnRow(
             List<String> settings,
             String repeat,
             String parallel,
-            @Nullable PlannedPower power) {
+            @Nullable PlannedPower power,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable PlannedScript script) {
 
         /** Earlier releases listed changes only, and stored no details. */
-        static final Details NONE = new Details(List.of(), Part.COMMAND, StepKind.change, List.of(), "", "", null);
+        static final Details NONE =
+                new Details(List.of(), Part.COMMAND, StepKind.change, List.of(), "", "", null, null);
     }
 
     /**
@@ -128,6 +133,12 @@ public record DrawnRow(
         return review.mark();
     }
 
+    /** The digest of its script's text; empty if it runs none. */
+    String scriptDigest() {
+        PlannedScript script = details.script();
+        return script == null ? "" : script.sha256();
+    }
+
     /** Whether the command is still to come. */
     boolean willRun() {
         return status() == RowStatus.TO_COME && mark() != RowMark.REMOVED;
@@ -142,7 +153,8 @@ public record DrawnRow(
                 && (kind() == StepKind.change || kind() == other.kind())
                 && nodes.equals(other.nodes)
                 && atOnce.equals(other.atOnce)
-                && what.equals(other.what);
+                && what.equals(other.what)
+                && scriptDigest().equals(other.scriptDigest());
     }
 
     /** How many of the nodes run it at a time; empty if all do. */
@@ -186,6 +198,8 @@ public record DrawnRow(
 
     private String command(String place) {
         List<String> more = new ArrayList<>();
+        PlannedScript script = details.script();
+        addIfGiven(more, "script: ", script == null ? "" : script.sentence());
         addIfGiven(more, "after: ", place);
         if (forceful) {
             more.add("forceful");

@@ -104,6 +104,8 @@ public final class ShippedDifferences {
         }
         if (!row.command().equals(shipped.command())) {
             differences.add("as: " + shipped.command());
+        } else if (!row.scriptDigest().equals(shipped.scriptDigest())) {
+            differences.add("with another text of the script");
         }
         return differences.isEmpty() ? row : row.marked(RowMark.CHANGED, "shipped " + String.join(", ", differences));
     }

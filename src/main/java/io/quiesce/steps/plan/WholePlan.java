@@ -49,6 +49,9 @@ record WholePlan(Surveyed plan, List<DrawnRow> drawn) implements Surveyed.WithPl
                 .add(row.after())
                 .add(row.status().name())
                 .add(row.mark().name());
+        if (details.script() != null) {
+            text.add(row.scriptDigest());
+        }
     }
 
     @Override

@@ -34,11 +34,11 @@ public final class CommandInputs implements InputCheck {
         return fault(fixed, fixed.getOrDefault("acts", "no").equals("yes"));
     }
 
-    /** For a step that always acts, and so has no input {@code acts}. */
+    /** For a step that makes a change unless its input {@code acts} says otherwise. */
     public static final class OfAct implements InputCheck {
         @Override
         public Optional<String> refusal(Map<String, String> fixed) {
-            return fault(fixed, true);
+            return fault(fixed, !"no".equals(fixed.get("acts")));
         }
     }
 

@@ -47,9 +47,4 @@ public record CommandPace(String atOnce, Optional<String> before, Optional<Strin
                         .map(node -> new Target(targets.get(0).cluster(), node))
                         .toList();
     }
-
-    /** Returns the nodes that run the checks for this target. */
-    public List<Target> askedAbout(Target target) {
-        return askedOn.isEmpty() ? List.of(target) : askedOn;
-    }
 }

@@ -74,6 +74,15 @@ public final class RunValues {
         records.change(context.runId(), record -> record.at(context.workId(), progress));
     }
 
+    /** The node to ask first where one node runs a script for all; empty if the inventory's order holds. */
+    public String lastToAnswer(String runId) {
+        return records.of(runId).lastToAnswer();
+    }
+
+    public void answered(String runId, String node) {
+        records.change(runId, record -> record.answeredBy(node));
+    }
+
     /** The nodes that went off as the run had asked them to. */
     public Set<String> off(String runId) {
         return records.of(runId).off();

@@ -47,7 +47,8 @@ public final class SharedSteps {
             return StepKind.wait;
         }
         // an expression may evaluate to "yes" at run time
-        boolean isRead = act.bean().equals(RUN_COMMAND) && Set.of("", "no").contains(act.input("acts"));
+        boolean isRead = act.input("acts").equals("no")
+                || (act.bean().equals(RUN_COMMAND) && act.input("acts").isEmpty());
         return isRead ? StepKind.read : StepKind.change;
     }
 }

@@ -7,6 +7,7 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.plan.DrawnActs;
@@ -54,13 +55,15 @@ final class ActsOfDiagram implements DrawnActs {
                 DrawnPlanner.plan(runbook.shippedActs(), scope, known).rows();
         List<Finding> findings = new ArrayList<>(plan.findings());
         runbook.differences().stream().map(ShippedDifferences::finding).forEach(findings::add);
+        runbook.editedScripts()
+                .forEach(script -> findings.add(Finding.informs(script, DiagramCode.SCRIPT_DIFFERS_FROM_SHIPPED)));
         for (DrawnAct act : acts) {
             if (act.bean().equals(SharedSteps.START_APPLICATIONS)) {
                 findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
             }
         }
         List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(runId));
-        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings);
+        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings, plan.scripts());
     }
 
     private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAct> acts, SentPaths sent) {

@@ -1,10 +1,13 @@
 package io.quiesce.steps.survey;
 
 import io.quiesce.command.FilledLine;
+import io.quiesce.command.Script;
+import io.quiesce.command.ScriptNames;
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.approval.PlannedScript;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -48,6 +51,8 @@ public final class DrawnPlanner {
     private final List<DrawnRow> rows = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
+    private final Map<String, String> scriptTexts = new HashMap<>();
+
     private DrawnPlanner(RunScope scope, Map<String, List<String>> values) {
         this.scope = scope;
         this.knownValues = new HashMap<>(values);
@@ -63,7 +68,7 @@ public final class DrawnPlanner {
         acts.forEach(planner::expectAnswer);
         acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
-        return new DrawnPlan(planner.rows, planner.findings);
+        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts);
     }
 
     private void expectAnswer(DrawnAct act) {
@@ -146,7 +151,8 @@ public final class DrawnPlanner {
                 .filter(input -> !act.input(input.name()).equals(input.defaultValue()))
                 .map(input -> "%s = %s".formatted(input.label(), act.input(input.name())))
                 .toList();
-        Details details = details(act, Part.COMMAND, settings, act.placement().exceptional() ? null : power);
+        Details details =
+                details(act, Part.COMMAND, what, settings, act.placement().exceptional() ? null : power);
         addRow(act, act.input("nodes"), paceOf(act), what, details);
     }
 
@@ -154,7 +160,7 @@ public final class DrawnPlanner {
         if (line.isEmpty()) {
             return;
         }
-        Details details = details(act, part, List.of(), null);
+        Details details = details(act, part, line, List.of(), null);
         if (act.input("askOn").isEmpty()) {
             addRow(act, act.input("nodes"), paceOf(act), line, details);
         } else {
@@ -162,8 +168,10 @@ public final class DrawnPlanner {
         }
     }
 
-    private static Details details(DrawnAct act, Part part, List<String> settings, @Nullable PlannedPower power) {
+    private Details details(DrawnAct act, Part part, String line, List<String> settings, @Nullable PlannedPower power) {
         Placement placement = act.placement();
+        Optional<Script> script = act.scripts().calledBy(line);
+        script.ifPresent(one -> scriptTexts.putAll(one.files()));
         return new Details(
                 act.path(),
                 part,
@@ -171,7 +179,9 @@ public final class DrawnPlanner {
                 settings,
                 String.join(", and ", placement.repeats()),
                 String.join(", and ", placement.parallel()),
-                power);
+                power,
+                script.map(one -> PlannedScript.of(one, ScriptNames.arguments(line)))
+                        .orElse(null));
     }
 
     private void addRow(DrawnAct act, String selector, String atOnce, String what, Details details) {

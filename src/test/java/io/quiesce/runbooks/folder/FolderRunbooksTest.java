@@ -161,7 +161,7 @@ class FolderRunbooksTest {
     }
 
     private FolderRunbooks found() {
-        return FolderRunbooks.of(new FolderFiles(Path.of("/runbooks"), folder), DIAGRAMS, FORMS);
+        return FolderRunbooks.of(new FolderFiles(Path.of("/runbooks"), folder), DIAGRAMS, FORMS, Shipped.SCRIPTS);
     }
 
     private FolderRunbook only() {

@@ -52,7 +52,7 @@ class RunbookTest {
                 text -> text.replaceFirst(
                         "<bpmn:process ", "<bpmn:process id=\"vendor\" isExecutable=\"false\" /><bpmn:process "));
 
-        assertThat(Runbook.among(diagrams, FORMS))
+        assertThat(Runbook.among(diagrams, FORMS, Shipped.SCRIPTS))
                 .filteredOn(runbook -> runbook.id().equals("vxvm-assess-recovery"))
                 .singleElement()
                 .satisfies(runbook -> assertThat(brokenRules(runbook)).isEmpty());
@@ -62,13 +62,14 @@ class RunbookTest {
     void leavesToTheCheckToSayWhichProcessIsMissing() {
         Map<String, String> alone = Map.of("open-vstorage-shutdown.bpmn", DIAGRAMS.get("open-vstorage-shutdown.bpmn"));
 
-        assertThat(Runbook.among(alone, FORMS)).singleElement().satisfies(runbook -> assertThat(brokenRules(runbook))
-                .containsOnly(Rule.MISSING_PROCESS));
+        assertThat(Runbook.among(alone, FORMS, Shipped.SCRIPTS))
+                .singleElement()
+                .satisfies(runbook -> assertThat(brokenRules(runbook)).containsOnly(Rule.MISSING_PROCESS));
     }
 
     @Test
     void leavesToTheCheckToSayWhichFormIsMissing() {
-        assertThat(Runbook.among(DIAGRAMS, Map.of()))
+        assertThat(Runbook.among(DIAGRAMS, Map.of(), Shipped.SCRIPTS))
                 .isNotEmpty()
                 .allSatisfy(runbook -> assertThat(brokenRules(runbook)).containsOnly(Rule.MISSING_FORM));
     }
@@ -78,7 +79,7 @@ class RunbookTest {
         Map<String, String> diagrams = new TreeMap<>(DIAGRAMS);
         diagrams.put("scribble.bpmn", "<bpmn");
 
-        assertThat(Runbook.among(diagrams, FORMS))
+        assertThat(Runbook.among(diagrams, FORMS, Shipped.SCRIPTS))
                 .hasSize(RUNBOOKS.size() + 1)
                 .filteredOn(runbook -> runbook.id().equals("scribble.bpmn"))
                 .singleElement()

@@ -41,7 +41,10 @@ public final class Shipped {
     static final Map<String, String> FORMS =
             RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM).texts();
 
-    public static final List<Runbook> RUNBOOKS = Runbook.among(DIAGRAMS, FORMS);
+    static final Map<String, String> SCRIPTS =
+            RunbookFiles.scriptsIn(Path.of("processes")).texts();
+
+    public static final List<Runbook> RUNBOOKS = Runbook.among(DIAGRAMS, FORMS, SCRIPTS);
 
     private static final RunbookRules RULES = new RunbookRules(
             StepCatalogue.in("io.quiesce.**.steps"),
@@ -77,7 +80,7 @@ public final class Shipped {
                         Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
                 .texts();
         diagrams.put(id + ".bpmn", Objects.requireNonNull(earlier.get(id + ".bpmn20.xml"), id));
-        return of(id, Runbook.among(diagrams, FORMS));
+        return of(id, Runbook.among(diagrams, FORMS, SCRIPTS));
     }
 
     /** A runbook as the previous release had it, with its phases of that time. */
@@ -86,7 +89,7 @@ public final class Shipped {
         RunbookFiles.in(Path.of("src/test/resources/previous-release/processes"), "none", FileKind.DIAGRAM)
                 .texts()
                 .forEach((file, text) -> diagrams.put(file.replace(".bpmn20.xml", ".bpmn"), text));
-        return of(id, Runbook.among(diagrams, FORMS));
+        return of(id, Runbook.among(diagrams, FORMS, SCRIPTS));
     }
 
     private static Map<String, String> of(String id, List<Runbook> runbooks) {

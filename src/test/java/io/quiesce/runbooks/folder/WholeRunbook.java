@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Bundles a custom runbook with the shipped phases and forms that it uses, as the watched folder does. */
+/** Bundles a custom runbook with the shipped phases, forms and scripts that it uses, as the watched folder does. */
 public final class WholeRunbook {
 
     private WholeRunbook() {}
@@ -19,7 +19,8 @@ public final class WholeRunbook {
         return Runbook.among(
                         diagrams,
                         RunbookFiles.in(Path.of("forms"), "forms", FileKind.FORM)
-                                .texts())
+                                .texts(),
+                        RunbookFiles.scriptsIn(Path.of("processes")).texts())
                 .stream()
                 .filter(runbook -> runbook.id().equals(id))
                 .findFirst()

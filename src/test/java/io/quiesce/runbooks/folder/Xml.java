@@ -116,7 +116,7 @@ public final class Xml {
         Map<String, String> diagrams = new TreeMap<>(Shipped.DIAGRAMS);
         Map<String, String> forms = new TreeMap<>(Shipped.FORMS);
         files.forEach((name, text) -> (name.endsWith(".form") ? forms : diagrams).put(name, text));
-        return EngineRest.byFileName(Runbook.among(diagrams, forms).stream()
+        return EngineRest.byFileName(Runbook.among(diagrams, forms, Shipped.SCRIPTS).stream()
                 .filter(runbook -> runbook.id().equals(RUNBOOK))
                 .findFirst()
                 .orElseThrow()

@@ -7,6 +7,7 @@ import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.plan.PlanFixtures;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
@@ -41,6 +42,9 @@ final class CommandsInMemory {
     /** The values that fill the placeholders of a command. */
     final Map<String, List<String>> placeholders = new HashMap<>();
 
+    /** The deployed scripts, by name. */
+    final Map<String, String> scripts = new HashMap<>();
+
     private final ControllersInMemory kept = new ControllersInMemory();
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
@@ -74,7 +78,11 @@ final class CommandsInMemory {
         HeldActs held = new HeldActs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions);
         CommandOrder order = CommandOrderReader.read(context, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
-        return new CommandTurns(values, retries).next(context, order);
+        return new CommandTurns(values, retries).next(context, order, scripts(context));
+    }
+
+    RunScripts scripts(StepContext context) {
+        return new RunScripts(context, ScriptFiles.of(scripts), Map::of, values);
     }
 
     /** The runner of one piece of work, which gives commands their full ids. */

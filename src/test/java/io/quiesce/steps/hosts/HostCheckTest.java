@@ -20,7 +20,9 @@ import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.SeenMachine;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.hosts.HostProbe.InspectedHost;
 import io.quiesce.steps.plan.PlanFixtures;
 import java.io.IOException;
@@ -41,6 +43,8 @@ class HostCheckTest {
 
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
     private static final NodeMachine MACHINE = new NodeMachine("n1", "4711", "n1");
+
+    private static final NeededPrograms NOTHING = new NeededPrograms(List.of(), whole(TEST_OVS));
 
     private static Sections sections(String text) {
         return Sections.read("a host", new Exited(0, Output.of(text), Output.EMPTY));
@@ -103,19 +107,19 @@ class HostCheckTest {
         Reading<InspectedHost> silent =
                 new Reading.NotRead<>("no route", new NotStarted(Reason.UNREACHABLE, "no route"));
 
-        assertThat(HostCheck.findingsOf("n1", silent, false))
+        assertThat(HostCheck.findingsOf("n1", silent, false, NOTHING))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.BLOCKS);
-        assertThat(HostCheck.findingsOf("n1", silent, true))
+        assertThat(HostCheck.findingsOf("n1", silent, true, NOTHING))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.INFORMS);
     }
 
     @Test
     void aWrongClockNeedsConsentAndAProgramThatSeemsToBeMissingNone() {
-        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(5)), false))
+        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(5)), false, NOTHING))
                 .isEmpty();
-        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false))
+        assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(6), "ceph"), false, NOTHING))
                 .extracting(Finding::severity)
                 .containsExactly(FindingSeverity.NEEDS_CONSENT, FindingSeverity.INFORMS);
     }
@@ -140,7 +144,33 @@ class HostCheckTest {
                 "runCommand",
                 Map.of("nodes", "extra", "command", "systemctl stop x", "before", "ceph -s", "askOn", "master"));
 
-        assertThat(HostCheck.programs(List.of(stop), whole(TEST_OVS)))
+        assertThat(new NeededPrograms(List.of(stop), whole(TEST_OVS)).byNode())
                 .isEqualTo(Map.of("n2", Set.of("systemctl"), "n1", Set.of("ceph")));
+    }
+
+    @Test
+    void aMissingInterpreterBlocksWhereItsScriptRuns() {
+        DrawnAct stop = PlanFixtures.act(
+                "Stop",
+                "runCommand",
+                Map.of(
+                        "nodes",
+                        "extra",
+                        "command",
+                        "scripts/stop.py | sort",
+                        "before",
+                        "python3 -V",
+                        "askOn",
+                        "master"),
+                Placement.ALWAYS,
+                ScriptFiles.of(Map.of("scripts/stop.py", "#!/usr/bin/env python3\npass")));
+        NeededPrograms programs = new NeededPrograms(List.of(stop), whole(TEST_OVS));
+
+        assertThat(programs.byNode()).isEqualTo(Map.of("n2", Set.of("python3", "sort"), "n1", Set.of("python3")));
+        assertThat(HostCheck.findingsOf("n2", read(Duration.ZERO, "python3"), false, programs))
+                .containsExactly(
+                        Finding.blocks("n2", HostCode.INTERPRETER_MISSING, "python3", List.of("scripts/stop.py")));
+        assertThat(HostCheck.findingsOf("n1", read(Duration.ZERO, "python3"), false, programs))
+                .containsExactly(Finding.informs("n1", HostCode.PROGRAMS_SEEM_MISSING, List.of("python3")));
     }
 }

@@ -11,6 +11,7 @@ import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.Surveyed;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.support.RunScope;
@@ -71,9 +72,14 @@ public final class PlanFixtures {
     }
 
     static DrawnAct act(String name, String bean, Map<String, String> inputs, Placement placement) {
+        return act(name, bean, inputs, placement, ScriptFiles.NONE);
+    }
+
+    public static DrawnAct act(
+            String name, String bean, Map<String, String> inputs, Placement placement, ScriptFiles scripts) {
         StepDescription step = STEPS.find(bean).orElseThrow();
         return new DrawnAct(
-                "x", List.of("Task_" + name), name, step, inputs, placement, DrawnAct.Stage.LATER, List.of());
+                "x", List.of("Task_" + name), name, step, inputs, placement, DrawnAct.Stage.LATER, List.of(), scripts);
     }
 
     public static RunScope whole(Cluster cluster) {

@@ -45,11 +45,4 @@ class CommandPaceTest {
         assertThat(pace("any").turn(ALL, begun)).containsExactly(B);
         assertThat(pace("any").turn(List.of(A, C), begun)).containsExactly(B);
     }
-
-    @Test
-    void asksTheNodeItselfUnlessOthersAreNamed() {
-        assertThat(pace("1").askedAbout(A)).containsExactly(A);
-        assertThat(new CommandPace("1", Optional.empty(), Optional.empty(), List.of(B, C)).askedAbout(A))
-                .containsExactly(B, C);
-    }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.catalogue.StepDescription;
@@ -42,7 +43,12 @@ record PhaseTemplate(
 
     static final List<PhaseTemplate> ALL = List.of(
             new PhaseTemplate(
-                    "run-command", 2, "commandOutcome", List.of("ssh", "shell", "retry"), Map.of(), List.of()),
+                    "run-command",
+                    3,
+                    "commandOutcome",
+                    List.of("ssh", "shell", "script", "read-only", "retry"),
+                    Map.of(),
+                    List.of()),
             onHosts("shut-down-hosts", 1, "hostsOutcome", "shutdown", "power off"),
             onHosts("switch-on-hosts", 1, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
             onHosts("stop-applications", 1, "applicationsOutcome", "halt", "service"),
@@ -139,7 +145,13 @@ record PhaseTemplate(
                         Binding.TAKEN_BACK,
                         OUTCOME,
                         outcomeField(outcome, "A gateway can read it, such as ${%s == 'done'}.".formatted(outcome)));
-        inputs().forEach(input -> draft.field(Binding.HANDED_OVER, input.name(), input));
+        for (StepInput input : inputs()) {
+            if (input.name().equals(GivenByCall.KEEP_AS)) {
+                draft.field(Binding.TAKEN_BACK, GivenByCall.ANSWER, input);
+            } else {
+                draft.field(Binding.HANDED_OVER, input.name(), input);
+            }
+        }
         return draft.tree();
     }
 
@@ -152,7 +164,7 @@ record PhaseTemplate(
                 .toList();
     }
 
-    /** The engine refuses a call with an empty input mapping, so each value is required. */
+    /** The engine refuses a call with an empty input mapping, so each value is required but those that Quiesce drops. */
     List<StepInput> inputs() {
         Map<String, StepInput> inputs = new LinkedHashMap<>();
         diagram().getModelElementsByType(ServiceTask.class).stream()
@@ -196,7 +208,8 @@ record PhaseTemplate(
                 texts.getOrDefault(input.name(), input.text()),
                 input.kind(),
                 input.group(),
-                true,
+                !GivenByCall.MAY_BE_EMPTY.contains(input.name())
+                        && !input.name().equals(GivenByCall.KEEP_AS),
                 false,
                 input.pattern(),
                 input.message(),

@@ -7,13 +7,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import io.quiesce.ProductClasses;
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.ApprovedPlans;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
-import io.quiesce.steps.command.ActByCommand;
 import io.quiesce.steps.lifecycle.OurRunbooks;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.SharedSteps;
@@ -151,10 +151,6 @@ class StepDescriptionsTest {
             read.addAll(Set.of("cluster", "reason"));
         }
 
-        if (bean.equals(SharedSteps.ACT_BY_COMMAND)) {
-            read.retainAll(ActByCommand.OF_CALL);
-        }
-
         assertThat(step(bean).inputs().stream().map(StepInput::name).collect(Collectors.toSet()))
                 .isEqualTo(read);
     }
@@ -166,6 +162,9 @@ class StepDescriptionsTest {
         if (set.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
             set.addAll(startSettings());
+        }
+        if (bean.equals(SharedSteps.ACT_BY_COMMAND)) {
+            set.add(GivenByCall.ANSWER);
         }
         if (step(bean).raisesStepFailed() && isStep(bean)) {
             set.add("failure");

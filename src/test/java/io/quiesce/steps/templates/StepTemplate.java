@@ -2,6 +2,7 @@ package io.quiesce.steps.templates;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.steps.support.SharedSteps;
 
 /** The element template of a step: the bean and the transaction are fixed, each input is a field. */
 record StepTemplate(StepDescription step, Category category) implements Template {
@@ -27,6 +28,9 @@ record StepTemplate(StepDescription step, Category category) implements Template
                 .fixed(Binding.ATTRIBUTE, "camunda:delegateExpression", "${" + step.bean() + "}");
         if (!step.bean().equals(TAKE_LEASE)) {
             draft.fixed(Binding.ATTRIBUTE, "camunda:asyncBefore", "true");
+        }
+        if (step.bean().equals(SharedSteps.RUN_COMMAND)) {
+            draft.deprecated("Use the call 'Run command, ask if it fails'. It has the same fields.");
         }
         step.inputs().stream()
                 .filter(input -> !input.variable())

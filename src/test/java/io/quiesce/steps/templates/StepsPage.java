@@ -48,7 +48,7 @@ final class StepsPage {
 
             ## Phases
 
-            A phase is a call activity. It asks a person itself when it fails. No field may be empty. *Keep the outcome as* names the
+            A phase is a call activity. It asks a person itself when it fails. *Keep the outcome as* names the
             variable that gateways read, such as `${waitOutcome == 'done'}`.
             """;
 

@@ -2,6 +2,8 @@ package io.quiesce.runbooks.rules.checks;
 
 import io.quiesce.command.FilledLine;
 import io.quiesce.command.ShellLine;
+import io.quiesce.execution.GivenByCall;
+import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.GivenInputs;
@@ -15,13 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 
 /** Checks the command lines that an editor wrote, in tasks and in calls. */
 final class CommandRules {
 
-    private static final List<String> LINES = List.of("command", "before", "after");
+    static final List<String> LINES = List.of("command", "before", "after");
 
     /** From this version on, the template has no default for the input {@code acts}. */
     private static final int FIRST_VERSION_WITHOUT_DEFAULT = 5;
@@ -59,7 +62,7 @@ final class CommandRules {
                 && Integer.parseInt(version) >= FIRST_VERSION_WITHOUT_DEFAULT;
         return given.step()
                 .input("acts")
-                .filter(acts -> mustAnswer && !given.texts().containsKey(acts))
+                .filter(acts -> mustAnswer && !acts.ofCall() && !given.texts().containsKey(acts))
                 .map(acts -> given.where()
                         .violation(
                                 Rule.REFUSED_VALUE,
@@ -69,13 +72,17 @@ final class CommandRules {
 
     /** A read-only command may run before the approval, and is sent again when its answer is lost. */
     private static Optional<Violation> changeAsRead(GivenInputs given, String input, String line) {
-        boolean isChange = given.step().input("acts").isPresent()
-                ? "yes".equals(given.constants().get("acts"))
-                : given.step().destructive();
+        // calls of earlier releases have no such input, and always make a change
+        boolean isChangeByDefault = given.step().destructive()
+                && given.step().input("acts").map(StepInput::ofCall).orElse(true);
+        boolean isChange = given.constants()
+                .getOrDefault("acts", isChangeByDefault ? "yes" : "no")
+                .equals("yes");
         return isChange && input.equals("command")
                 ? Optional.empty()
                 : ShellWords.act(line)
-                        .map(program -> input.equals("command") && !given.isOfCall()
+                        .map(program -> input.equals("command")
+                                        && given.step().input("acts").isPresent()
                                 ? "'%s' changes something, and the task says that its command only reads"
                                         .formatted(program)
                                 : "'%s' changes something, and '%s' must only read".formatted(program, input))
@@ -101,6 +108,9 @@ final class CommandRules {
             contents.reachedFrom(runbook).stream()
                     .flatMap(phase -> phase.all(ServiceTask.class))
                     .forEach(task -> names.addAll(contents.namedBy(task)));
+            contents.reachedFrom(runbook).stream()
+                    .flatMap(phase -> phase.all(CallActivity.class))
+                    .forEach(call -> GivenByCall.answerName(call).ifPresent(names::add));
         }
         return names;
     }

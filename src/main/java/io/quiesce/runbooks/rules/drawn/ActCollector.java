@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.rules.drawn;
 
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.drawn.FlowGraph.Edge;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -56,19 +58,22 @@ final class ActCollector {
 
     private final Map<String, Diagram> diagrams;
     private final Contents contents;
+    private final ScriptFiles scripts;
     private final List<DrawnAct> acts = new ArrayList<>();
     private final Map<ModelElementInstance, ScopeLayout> layouts = new HashMap<>();
     private final Map<FlowNode, Set<Content>> contentOfNode = new HashMap<>();
     private final Map<Diagram, Set<Diagram>> callees = new HashMap<>();
 
-    private ActCollector(Map<String, Diagram> diagrams, Contents contents) {
+    private ActCollector(Map<String, Diagram> diagrams, Contents contents, ScriptFiles scripts) {
+        this.scripts = scripts;
         this.diagrams = diagrams;
         this.contents = contents;
     }
 
     /** @param diagrams the processes by id, which need not be those of {@code contents} */
-    static DrawnRunbook.Outline collect(String runbook, Map<String, Diagram> diagrams, Contents contents) {
-        ActCollector collector = new ActCollector(diagrams, contents);
+    static DrawnRunbook.Outline collect(
+            String runbook, Map<String, Diagram> diagrams, Contents contents, ScriptFiles scripts) {
+        ActCollector collector = new ActCollector(diagrams, contents, scripts);
         Diagram diagram = diagrams.get(runbook);
         if (diagram == null) {
             return new DrawnRunbook.Outline(List.of(), false, false);
@@ -146,7 +151,7 @@ final class ActCollector {
                 new Route(calls, placement, route.after(), route.following(), route.isApproved()));
     }
 
-    private static DrawnAct act(Diagram diagram, ServiceTask task, StepDescription step, Route route) {
+    private DrawnAct act(Diagram diagram, ServiceTask task, StepDescription step, Route route) {
         Optional<CallActivity> call = route.calls().stream().reduce((outer, inner) -> inner);
         Map<String, String> inputs = new LinkedHashMap<>();
         call.stream()
@@ -156,6 +161,11 @@ final class ActCollector {
                         .filter(StepInput::ofCall)
                         .isPresent())
                 .forEach(in -> inputs.put(in.getCamundaTarget(), in.getCamundaSourceExpression()));
+        call.flatMap(GivenByCall::answerName)
+                .filter(any -> step.input(GivenByCall.KEEP_AS)
+                        .filter(StepInput::ofCall)
+                        .isPresent())
+                .ifPresent(answer -> inputs.put(GivenByCall.KEEP_AS, answer));
         String name = FlowLabels.name(inputs.isEmpty() ? task : call.orElseThrow());
         Diagram.inputs(task).forEach((input, parameter) -> {
             if (!parameter.getTextContent().isBlank()) {
@@ -165,7 +175,8 @@ final class ActCollector {
         List<String> path = Stream.concat(route.calls().stream(), Stream.of(task))
                 .map(FlowNode::getId)
                 .toList();
-        return new DrawnAct(diagram.id(), path, name, step, inputs, route.placement(), stageOf(route), route.after());
+        return new DrawnAct(
+                diagram.id(), path, name, step, inputs, route.placement(), stageOf(route), route.after(), scripts);
     }
 
     private static Stage stageOf(Route route) {

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules.drawn;
 
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -16,10 +17,17 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  * What a deployed runbook does on hosts, and how it differs from what Quiesce ships. Holds nothing of the parsed XML,
  * so it is immutable.
  *
- * @param shippedActs the acts that it would have if each process with a shipped id were the shipped one
+ * @param shippedActs the acts that it would have if each process and each script with a shipped name were the shipped one
  * @param differences one for each edited process that has a shipped id
+ * @param scripts those of its deployment
+ * @param editedScripts the names of the scripts and used files that differ from the shipped ones
  */
-public record DrawnRunbook(Outline outline, List<DrawnAct> shippedActs, List<DiagramDifference> differences) {
+public record DrawnRunbook(
+        Outline outline,
+        List<DrawnAct> shippedActs,
+        List<DiagramDifference> differences,
+        ScriptFiles scripts,
+        List<String> editedScripts) {
 
     /** Calls within calls multiply, so a few small files could list millions. A list ends with one act too many. */
     public static final int MAX_ACTS = 5000;
@@ -39,19 +47,22 @@ public record DrawnRunbook(Outline outline, List<DrawnAct> shippedActs, List<Dia
      * Reads a runbook and the phases that it calls.
      *
      * @param files all files of the runbook's deployment
-     * @param shippedFiles the diagrams that come with Quiesce, by file name
+     * @param shippedFiles the diagrams that come with Quiesce by file name, and the scripts by their names in a deployment
      */
     public static DrawnRunbook of(
             String runbook, Map<String, FileText> files, Map<String, FileText> shippedFiles, StepCatalogue steps) {
         Contents contents = Contents.of(files, steps);
-        Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents);
+        ScriptFiles scripts = new ScriptFiles(files);
+        ScriptFiles shippedScripts = new ScriptFiles(shippedFiles);
+        Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents, scripts);
+        List<String> editedScripts = editedScripts(outline, shippedScripts);
         List<Diagram> edited = Optional.ofNullable(contents.diagrams().get(runbook)).stream()
                 .flatMap(diagram -> contents.reachedFrom(diagram).stream())
                 .filter(diagram -> shippedFiles.containsKey(fileOf(diagram.id())))
                 .filter(diagram -> !Objects.equals(shippedFiles.get(fileOf(diagram.id())), files.get(diagram.file())))
                 .toList();
-        if (edited.isEmpty()) {
-            return new DrawnRunbook(outline, outline.acts(), List.of());
+        if (edited.isEmpty() && editedScripts.isEmpty()) {
+            return new DrawnRunbook(outline, outline.acts(), List.of(), scripts, List.of());
         }
         Map<String, Diagram> restored = new HashMap<>(contents.diagrams());
         // an original may call phases that the edited copy has dropped
@@ -69,8 +80,20 @@ public record DrawnRunbook(Outline outline, List<DrawnAct> shippedActs, List<Dia
         List<DiagramDifference> differences = edited.stream()
                 .flatMap(copy -> DiagramDifference.between(restored.getOrDefault(copy.id(), copy), copy).stream())
                 .toList();
-        return new DrawnRunbook(
-                outline, ActCollector.collect(runbook, restored, contents).acts(), differences);
+        Outline shipped = ActCollector.collect(runbook, restored, contents, scripts.replacedBy(shippedScripts));
+        return new DrawnRunbook(outline, shipped.acts(), differences, scripts, editedScripts);
+    }
+
+    private static List<String> editedScripts(Outline outline, ScriptFiles shipped) {
+        return outline.acts().stream()
+                .flatMap(act -> act.inputs().keySet().stream().flatMap(input -> act.script(input).stream()))
+                .distinct()
+                .flatMap(script -> script.files().entrySet().stream())
+                .filter(file -> shipped.differs(file.getKey(), file.getValue()))
+                .map(Map.Entry::getKey)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Each shipped process has a file of its own, named after its id. */

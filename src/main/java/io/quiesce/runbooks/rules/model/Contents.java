@@ -3,7 +3,6 @@ package io.quiesce.runbooks.rules.model;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
-import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.NodeSelector;
@@ -196,7 +195,9 @@ public record Contents(
         budget().spend(steps.all().size());
         return steps.all().stream()
                 .anyMatch(step -> step.sets().containsKey(variable)
-                        || step.input(variable).filter(StepInput::variable).isPresent());
+                        || step.input(variable)
+                                .filter(input -> input.variable() && !input.ofCall())
+                                .isPresent());
     }
 
     /** Whether each file could be read, and each process that is called is there. */

@@ -1,9 +1,12 @@
 package io.quiesce.runbooks.rules.model;
 
+import io.quiesce.command.Script;
 import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A step in a diagram that changes hosts, or sends them a command written in the diagram.
@@ -14,6 +17,7 @@ import java.util.Map;
  * @param inputs the unevaluated inputs, from the task or else from the call of its phase. Those that the step does not
  *     declare are dropped, because they have no effect
  * @param after the names of the activities directly before the step; several where paths merge
+ * @param scripts the scripts that its commands may name
  */
 public record DrawnAct(
         String process,
@@ -23,7 +27,8 @@ public record DrawnAct(
         Map<String, String> inputs,
         Placement placement,
         Stage stage,
-        List<String> after) {
+        List<String> after,
+        ScriptFiles scripts) {
 
     /** Where a step stands relative to the first plan of its run. */
     public enum Stage {
@@ -56,9 +61,14 @@ public record DrawnAct(
         return inputs.getOrDefault(input, "");
     }
 
+    /** Returns the script that the command in an input begins with. */
+    public Optional<Script> script(String input) {
+        return scripts.calledBy(input(input));
+    }
+
     /** Returns a copy with the input values of an actual run. */
     public DrawnAct with(Map<String, String> given) {
-        return new DrawnAct(process, path, name, step, given, placement, stage, after);
+        return new DrawnAct(process, path, name, step, given, placement, stage, after, scripts);
     }
 
     /** The ids of process and element, which together name a step within a runbook and its phases. */

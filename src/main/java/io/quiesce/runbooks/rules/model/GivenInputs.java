@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.rules.model;
 
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
 import java.util.LinkedHashMap;
@@ -39,6 +40,9 @@ public record GivenInputs(Located<?> where, StepDescription step, Map<StepInput,
                     .filter(input -> text != null && !text.isBlank())
                     .ifPresent(input -> texts.put(input, text));
         });
+        step.input(GivenByCall.KEEP_AS)
+                .filter(StepInput::ofCall)
+                .ifPresent(input -> GivenByCall.answerName(call.element()).ifPresent(name -> texts.put(input, name)));
         return new GivenInputs(call, step, texts);
     }
 

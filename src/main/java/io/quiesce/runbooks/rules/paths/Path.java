@@ -32,6 +32,9 @@ record Path(
     /** Holds when a person has approved the latest plan. */
     static final String APPROVED = "a plan that a person has approved";
 
+    /** Holds inside a phase whose call says that its command is read-only. */
+    static final String READ_ONLY_CALL = "a call of a read-only command";
+
     /** Prefix for the bean name of a probe. In {@code undone}, it marks that the probe found the work unfinished. */
     static final String NOT_SEEN = "not seen by ";
 
@@ -71,6 +74,21 @@ record Path(
 
     Path without(Collection<String> facts) {
         return new Path(difference(done, facts), union(undone, facts), known, branches, failed, asked, answer);
+    }
+
+    /** Sets or clears {@link #READ_ONLY_CALL}, which is never owed. */
+    Path inReadOnlyCall(boolean isInside) {
+        Set<String> fact = Set.of(READ_ONLY_CALL);
+        return isInside == done.contains(READ_ONLY_CALL)
+                ? this
+                : new Path(
+                        isInside ? union(done, fact) : difference(done, fact),
+                        undone,
+                        known,
+                        branches,
+                        failed,
+                        asked,
+                        answer);
     }
 
     /** Returns the path after a scope. Facts undone before the scope stay undone, unless the scope restored them. */

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.rules.paths;
 
 import io.quiesce.execution.catalogue.StepDescription;
+import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.execution.catalogue.StepOrder;
 import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ProcessRules;
@@ -106,8 +107,7 @@ public final class Safety {
                 .anyMatch(task -> DrawnQuestion.of(task).isApproval());
         checks = steps.stream().filter(use -> Contents.isCheck(use.task())).toList();
         Path start = effects.start(makesPlan, hasApproval);
-        boolean onlyReports =
-                runbook.id().endsWith("-status") && steps.stream().noneMatch(use -> isChange(use.task(), use.step()));
+        boolean onlyReports = runbook.id().endsWith("-status") && steps.stream().noneMatch(this::mayChange);
         Walk.Stops stops = walk.from(runbook, onlyReports ? start.with(Set.of(Gates.ONLY_REPORTS)) : start);
         stops.uncaught().stream()
                 .flatMap(this::failedGates)
@@ -151,7 +151,7 @@ public final class Safety {
 
     private void checkStep(Diagram diagram, ServiceTask task, StepDescription step, Path path) {
         StepOrder order = step.order();
-        boolean mayRun = isChangeOfEditor(task, step)
+        boolean mayRun = isChangeOfEditor(task, step, path)
                 ? path.has(Path.APPROVED) || path.has(PathEffects.NO_APPROVAL)
                 : !order.plan() || (path.has(Path.APPROVED) && path.has(PathEffects.SURVEYED));
         if (!mayRun) {
@@ -162,7 +162,7 @@ public final class Safety {
             violations.add(
                     SafetySentences.notConfirmed(diagram, task, order.force().get()));
         }
-        if (isChange(task, step)) {
+        if (isChange(task, step, path)) {
             failedGates(path).forEach(gate -> violations.add(SafetySentences.gatePassedAlone(gate)));
         }
         order.needs().stream()
@@ -172,16 +172,27 @@ public final class Safety {
                 .ifPresent(choice -> orderedVisits.add(new OrderedVisit(diagram, task, choice, path)));
     }
 
-    private static boolean isChange(ServiceTask task, StepDescription step) {
+    /** Whether the task changes something for any call of its process. */
+    private boolean mayChange(StepTask use) {
+        boolean onlyReads =
+                contents.callsOf(use.diagram()).stream().allMatch(call -> Values.isReadOnly(call.element()));
+        return isChange(use.task(), use.step(), Path.START.inReadOnlyCall(onlyReads));
+    }
+
+    private static boolean isChange(ServiceTask task, StepDescription step, Path path) {
         return step.input("acts").isPresent()
-                ? isChangeOfEditor(task, step)
+                ? isChangeOfEditor(task, step, path)
                 : step.destructive() && !step.bean().equals(PathEffects.CLEAN_UP);
     }
 
     /** Whether the task may run a command of the editor's own that changes something. An expression may say yes. */
-    private static boolean isChangeOfEditor(ServiceTask task, StepDescription step) {
-        if (step.input("acts").isEmpty()) {
+    private static boolean isChangeOfEditor(ServiceTask task, StepDescription step, Path path) {
+        Optional<StepInput> input = step.input("acts");
+        if (input.isEmpty()) {
             return step.sendsCommand() && step.destructive();
+        }
+        if (input.get().ofCall()) {
+            return !path.has(Path.READ_ONLY_CALL);
         }
         CamundaInputParameter acts = Diagram.inputs(task).get("acts");
         return acts != null && !Set.of("", "no").contains(acts.getTextContent().strip());

@@ -152,7 +152,16 @@ final class Values {
                         .ifPresent(value -> known.put(in.getCamundaTarget(), value));
             }
         });
-        return knowingOnly(known, path);
+        return knowingOnly(known, path).inReadOnlyCall(isReadOnly(call));
+    }
+
+    /** The step reads the mapping as it is written, and of several the last. */
+    static boolean isReadOnly(CallActivity call) {
+        return Diagram.extensions(call, CamundaIn.class)
+                .filter(in -> "acts".equals(in.getCamundaTarget()) && in.getCamundaSourceExpression() != null)
+                .reduce((earlier, later) -> later)
+                .filter(in -> in.getCamundaSourceExpression().equals("no"))
+                .isPresent();
     }
 
     private Optional<String> source(@Nullable String variable, @Nullable String expression, Path path) {
@@ -175,7 +184,8 @@ final class Values {
                         .ifPresent(value -> known.put(target, value));
             }
         }
-        return leave(call, before, knowingOnly(known, atEnd));
+        return leave(call, before, knowingOnly(known, atEnd))
+                .inReadOnlyCall(before.done().contains(Path.READ_ONLY_CALL));
     }
 
     /**

@@ -1,0 +1,74 @@
+package io.quiesce.runbooks.folder;
+
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
+import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The scripts of the watched folder, over the shipped ones. Pure. */
+final class FolderScripts {
+
+    private final Path folder;
+    private final Map<String, String> shipped;
+    private final Map<String, String> own = new TreeMap<>();
+
+    /** Why a file cannot be used, by its name. It counts only for the runbooks that need the file. */
+    private final Map<String, String> faults = new TreeMap<>();
+
+    FolderScripts(FolderFiles files, Map<String, String> shipped) {
+        this.folder = files.folder();
+        this.shipped = shipped;
+        files.contents().forEach((path, content) -> FolderFiles.scriptName(path).ifPresent(name -> add(name, content)));
+    }
+
+    private void add(String name, FolderFileContent content) {
+        if (own.containsKey(name) || faults.containsKey(name)) {
+            faults.put(name, "It lies there twice, also in %s. Leave only one.".formatted(ScriptFiles.PLACE));
+        } else if (content instanceof Unusable unusable) {
+            faults.put(name, unusable.why());
+        } else if (content instanceof DecodedText text) {
+            own.put(name, text.text());
+        }
+    }
+
+    /** Returns the text of each script, by the name that commands use. */
+    Map<String, String> all() {
+        Map<String, String> all = new TreeMap<>(shipped);
+        all.putAll(own);
+        return all;
+    }
+
+    /** Whether a file of a deployment comes from this folder. */
+    boolean holds(String resource) {
+        return FolderFiles.scriptName(resource).filter(own::containsKey).isPresent();
+    }
+
+    /** Says why a runbook must not be deployed. It would get the shipped script in place of the unusable one. */
+    List<String> faultsOf(Runbook runbook) {
+        Set<String> needed = ScriptFiles.of(runbook.resources()).neededBy(diagramsOf(runbook));
+        return faults.entrySet().stream()
+                .filter(fault -> needed.contains(fault.getKey()))
+                .map(fault -> fault.getKey() + ": " + fault.getValue())
+                .toList();
+    }
+
+    private static Collection<String> diagramsOf(Runbook runbook) {
+        Map<String, String> diagrams = new TreeMap<>(runbook.resources());
+        diagrams.keySet().removeIf(resource -> FolderFiles.scriptName(resource).isPresent());
+        return diagrams.values();
+    }
+
+    /** Reports each edited copy of a shipped script that takes no effect. Other unused files are nobody's loss. */
+    List<FolderRefusal> unused(List<FolderRunbook> runbooks, String why) {
+        return own.keySet().stream()
+                .filter(name -> shipped.containsKey(name) && !shipped.get(name).equals(own.get(name)))
+                .filter(name -> runbooks.stream().noneMatch(one -> one.files().containsKey(ScriptFiles.PLACE + name)))
+                .map(name -> FolderRefusal.ofFile(name, folder, why))
+                .toList();
+    }
+}

@@ -1,0 +1,89 @@
+package io.quiesce.runbooks.rules.checks;
+
+import io.quiesce.command.Programs;
+import io.quiesce.command.Script;
+import io.quiesce.command.ScriptNames;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.UnusableScript;
+import io.quiesce.runbooks.rules.model.Contents;
+import io.quiesce.runbooks.rules.model.GivenInputs;
+import io.quiesce.runbooks.rules.model.Located;
+import io.quiesce.runbooks.rules.model.Rule;
+import io.quiesce.runbooks.rules.model.Violation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks the scripts that commands name. */
+public final class ScriptRules {
+
+    private static final int CHARACTERS_PER_UNIT = 16;
+
+    private final Contents contents;
+    private final ScriptFiles scripts;
+    private final Set<String> usable = new HashSet<>();
+    private final List<Violation> violations = new ArrayList<>();
+
+    /** The script that each submitted file was first taken for. */
+    private final Map<String, String> takenFor = new HashMap<>();
+
+    private ScriptRules(Contents contents) {
+        this.contents = contents;
+        this.scripts = new ScriptFiles(contents.submission().files());
+    }
+
+    public static Stream<Violation> unusableScript(Contents contents) {
+        ScriptRules rules = new ScriptRules(contents);
+        GivenInputs.in(contents).filter(given -> given.step().sendsCommand()).forEach(given -> given.constants()
+                .forEach((input, line) -> {
+                    if (CommandRules.LINES.contains(input) && line.contains(ScriptNames.FOLDER)) {
+                        rules.checkLine(given.where(), line);
+                    }
+                }));
+        return rules.violations.stream();
+    }
+
+    private void checkLine(Located<?> where, String line) {
+        ScriptNames.calledBy(line).filter(name -> !usable.contains(name)).ifPresent(name -> checkScript(where, name));
+        // what is not deployed may be a file on the node, as in: cd /opt/app && scripts/stop.sh
+        Programs.of(ScriptNames.calledBy(line).isPresent() ? "true " + ScriptNames.arguments(line) : line).stream()
+                .filter(program -> program.startsWith(ScriptNames.FOLDER))
+                .filter(program -> scripts.fileOf(program).isPresent())
+                .forEach(program -> refuse(
+                        where,
+                        "The script '%s' is not the first word of the command, so it would not reach the node."
+                                .formatted(program),
+                        "Begin the command with it, and move the rest into the script."));
+    }
+
+    private void checkScript(Located<?> where, String name) {
+        Script script;
+        try {
+            script = scripts.require(name);
+        } catch (UnusableScript unusable) {
+            refuse(where, String.valueOf(unusable.getMessage()), unusable.remedy());
+            return;
+        }
+        usable.add(name);
+        script.files().forEach((needed, text) -> {
+            contents.budget().spend(text.length() / CHARACTERS_PER_UNIT);
+            String file = scripts.fileOf(needed).orElseThrow();
+            String other = takenFor.computeIfAbsent(file, any -> needed);
+            if (!other.equals(needed)) {
+                refuse(
+                        where,
+                        "The file '%s' came without its folder, and could be '%s' or '%s'."
+                                .formatted(file, other, needed),
+                        "Rename one of them, or upload them with their folders.");
+            }
+        });
+    }
+
+    private void refuse(Located<?> where, String problem, String remedy) {
+        violations.add(where.violation(Rule.UNUSABLE_SCRIPT, problem, remedy));
+    }
+}

@@ -1,0 +1,37 @@
+package io.quiesce.steps.command;
+
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Gives a step the scripts that were deployed with the runbook of its run. Thread-safe. */
+@Component
+public final class DeployedScripts {
+
+    private final DeployedDiagram diagrams;
+    private final RunValues values;
+    private final SkippedHosts skipped;
+
+    DeployedScripts(DeployedDiagram diagrams, RunValues values, SkippedHosts skipped) {
+        this.diagrams = diagrams;
+        this.values = values;
+        this.skipped = skipped;
+    }
+
+    public RunScripts of(StepContext context) {
+        return new RunScripts(
+                context, diagrams.of(context.runId()).runbook().scripts(), () -> environment(context), values);
+    }
+
+    private Map<String, String> environment(StepContext context) {
+        Set<String> names = new HashSet<>(skipped.of(context.runId()));
+        names.addAll(LeaveOut.of(context.lease()).names());
+        return ScriptEnvironment.of(context.cluster(), context.runId(), names);
+    }
+}
