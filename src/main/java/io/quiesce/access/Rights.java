@@ -34,19 +34,23 @@ public final class Rights {
 
     public void establish() {
         for (WorkGroup group : WorkGroup.values()) {
-            establishGroup(group.id(), group.title());
+            establishGroup(group.id(), group.title(), group.duties());
             group.grants().forEach(grant -> establish(group, grant));
             revokeUnlistedRights(group);
         }
     }
 
-    public void establishGroup(String id, String title) {
-        if (identities.createGroupQuery().groupId(id).count() == 0) {
-            Group group = identities.newGroup(id);
-            group.setName(title);
+    /** Camunda Admin has no description for a group, so the name tells its duties. A name that somebody chose stays. */
+    public void establishGroup(String id, String title, String duties) {
+        Group group = identities.createGroupQuery().groupId(id).singleResult();
+        if (group == null) {
+            group = identities.newGroup(id);
             group.setType("WORKFLOW");
-            identities.saveGroup(group);
+        } else if (!title.equals(group.getName())) {
+            return;
         }
+        group.setName(title + ": " + duties);
+        identities.saveGroup(group);
     }
 
     /** Lets everybody read a filter, also people who are in none of our groups. */

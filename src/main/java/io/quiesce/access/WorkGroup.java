@@ -33,6 +33,7 @@ public enum WorkGroup {
     /** Starts runbooks, works on tasks, follows the runs. */
     OPERATOR(
             "Operators",
+            "start runs, approve plans, answer questions, abort",
             new Grant(Resources.APPLICATION, "tasklist", ACCESS),
             new Grant(Resources.PROCESS_DEFINITION, ANY, READ, CREATE_INSTANCE, READ_INSTANCE, READ_HISTORY),
             new Grant(Resources.PROCESS_INSTANCE, ANY, CREATE)),
@@ -40,12 +41,14 @@ public enum WorkGroup {
     /** Works on tasks, confirms what somebody else asked for; starts nothing. */
     APPROVER(
             "Approvers",
+            "approve plans, answer questions, confirm force",
             new Grant(Resources.APPLICATION, "tasklist", ACCESS),
             new Grant(Resources.PROCESS_DEFINITION, ANY, READ, READ_INSTANCE, READ_HISTORY)),
 
     /** Reads everything, also who has which rights; changes nothing. */
     AUDITOR(
             "Auditors",
+            "read all runs, change nothing",
             new Grant(Resources.APPLICATION, "cockpit", ACCESS),
             new Grant(
                     Resources.PROCESS_DEFINITION,
@@ -75,6 +78,7 @@ public enum WorkGroup {
      */
     EDITOR(
             "Editors",
+            "deploy runbooks, see no runs",
             new Grant(Resources.APPLICATION, "cockpit", ACCESS),
             new Grant(Resources.DEPLOYMENT, ANY, READ, CREATE),
             new Grant(Resources.PROCESS_DEFINITION, ANY, READ),
@@ -82,20 +86,23 @@ public enum WorkGroup {
             new Grant(Resources.DECISION_REQUIREMENTS_DEFINITION, ANY, READ)),
 
     /** The daemons that watch power supplies. They only report that the power fails, or that it is back. */
-    POWERSUPPLY("Power supplies"),
+    POWERSUPPLY("Power supplies", "report a power failure"),
 
     /** May do everything. */
     ADMINISTRATOR(
             "Administrators",
+            "do everything but confirm force",
             Stream.of(Resources.values())
                     .map(resource -> new Grant(resource, ANY, ALL))
                     .toArray(Grant[]::new));
 
     private final String title;
+    private final String duties;
     private final List<Grant> grants;
 
-    WorkGroup(String title, Grant... grants) {
+    WorkGroup(String title, String duties, Grant... grants) {
         this.title = title;
+        this.duties = duties;
         this.grants = List.of(grants);
     }
 
@@ -106,6 +113,11 @@ public enum WorkGroup {
 
     String title() {
         return title;
+    }
+
+    /** What its members may do, in a few words. */
+    String duties() {
+        return duties;
     }
 
     List<Grant> grants() {

@@ -8,6 +8,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.beans.factory.ObjectProvider;
@@ -127,6 +128,13 @@ public final class Leases {
     /** Whether the run's lease is kept because its commands may still take effect. */
     public boolean isEffectUnknown(String runId) {
         return isIn(runId, "unknown");
+    }
+
+    /** Returns all runs for which {@link #isEffectUnknown} holds. */
+    public Set<String> runsWithEffectUnknown() {
+        return jdbc.sql("select root_id from lease where state = 'unknown'")
+                .query(String.class)
+                .set();
     }
 
     /**

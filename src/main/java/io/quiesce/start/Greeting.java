@@ -29,7 +29,8 @@ final class Greeting {
         String block = lab
                 ? """
 
-                  Quiesce is ready. This is a lab: its hosts are pretended, nothing real can be harmed.
+                  Quiesce is ready. This is a lab: its hosts are simulated, nothing real can be harmed.
+                    Now       %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
                     Lab       %1$s/lab
                     Logins    operator, approver, auditor, editor, admin, powersupply; the password is lab
@@ -38,6 +39,7 @@ final class Greeting {
                 : """
 
                   Quiesce is ready.
+                    Now       %1$s/
                     Tasklist  %1$s/camunda/app/tasklist/
 
                   """;

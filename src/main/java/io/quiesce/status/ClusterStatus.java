@@ -4,6 +4,7 @@ import io.quiesce.basics.Json;
 import io.quiesce.plan.ClusterState;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +49,19 @@ public final class ClusterStatus {
                 .query(String.class)
                 .optional()
                 .map(ClusterStatus::read);
+    }
+
+    /** Returns {@link #after} for each of these runs that has a state, by run id. */
+    public Map<String, ClusterState> afterEach(List<String> runIds) {
+        Map<String, ClusterState> states = new TreeMap<>();
+        if (!runIds.isEmpty()) {
+            jdbc.sql("select root_id, body from state_after where root_id in (:ids) and body is not null")
+                    .param("ids", runIds)
+                    .query(row -> {
+                        states.put(row.getString(1), read(row.getString(2)));
+                    });
+        }
+        return states;
     }
 
     /** Whether {@link #after} is still to come. */

@@ -1,4 +1,4 @@
-// Keeps the front page up to date: fetches it regularly and swaps its content without a reload.
+// Keeps the front page or the list of questions up to date: fetches it regularly and swaps its content without a reload.
 
 import { byId, element, setText } from './elements.js';
 import { showTimes, localizeTimes, minute } from './words.js';
@@ -27,10 +27,16 @@ async function refresh() {
   asOf = new Date();
   showTrouble('');
   document.title = page.title;
+  showOpenQuestions(page);
   if (next.innerHTML !== lastHtml) {
     lastHtml = next.innerHTML;
     swapContent(next);
   }
+}
+
+function showOpenQuestions(page) {
+  const link = '.q-top nav a[href$="/questions"]';
+  document.querySelector(link)?.replaceChildren(...page.querySelector(link)?.childNodes ?? []);
 }
 
 // Keeps the focus and the unfolded sections.
@@ -48,7 +54,7 @@ function swapContent(next) {
 
 // Identifies a link or a button across a swap of the content.
 const focusKey = control =>
-  `${control.localName} ${control.getAttribute('href')} ${control.getAttribute('aria-label')}`;
+  `${control.localName} ${control.getAttribute('href')} ${control.getAttribute('aria-label') ?? control.textContent}`;
 
 // With this permission, each new question raises a notification, even while the page is hidden.
 function mayNotify() {

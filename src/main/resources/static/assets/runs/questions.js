@@ -5,7 +5,7 @@ import { element, syncChildren, setText, show, showText } from './elements.js';
 import { planFacts, planLists, planTitle } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
 import { loadStyle } from './vendored.js';
-import { clock, minute } from './words.js';
+import { clock, minute, zoneName } from './words.js';
 
 const POLL_MILLIS = 5000;
 const INITIAL_ROWS = 10;
@@ -385,8 +385,8 @@ function ageSentence(question) {
   const hours = Math.floor(minutes / 60);
   const age = hours < 2 ? `${minutes} min` : `${hours} h ${minutes % 60} min`;
   return hours < 12
-    ? `Asked ${age} ago, at ${clock(question.since).slice(0, 5)}.`
-    : `Asked ${minute(question.since)}.`;
+    ? `Asked ${age} ago, at ${clock(question.since).slice(0, 5)} ${zoneName(question.since)}.`
+    : `Asked ${minute(question.since)} ${zoneName(question.since)}.`;
 }
 
 function minutesWaited(question) {

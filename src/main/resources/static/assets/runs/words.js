@@ -11,9 +11,13 @@ const BAR = new Intl.DateTimeFormat('en-GB', {
   timeZone, timeZoneName: 'short',
 });
 
-// Localizes the page's times, and runs the clock in the top bar on the server's time. The clock names the time zone.
 export function showTimes() {
   localizeTimes(document);
+  showClock();
+}
+
+// Runs the clock in the bar on the server's time. The clock names the time zone.
+export function showClock() {
   const bar = document.getElementById('clock');
   if (bar) {
     const serverOffset = Date.parse(bar.dateTime) - Date.now();
@@ -26,6 +30,7 @@ export function showTimes() {
 export const clock = time => TIME.format(new Date(time));
 export const minute = time => MINUTE.format(new Date(time));
 export const moment = time => DATE_TIME.format(new Date(time));
+export const zoneName = time => BAR.formatToParts(new Date(time)).find(part => part.type === 'timeZoneName').value;
 export const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
 
 export function duration(millis) {

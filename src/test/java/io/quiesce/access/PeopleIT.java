@@ -219,7 +219,7 @@ class PeopleIT {
     private void establishRights() {
         Rights rights = new Rights(identities, authorizations);
         rights.establish();
-        rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators");
+        rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators", "the same as Administrators");
         rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
     }
 

@@ -83,7 +83,7 @@ class LabWebIT {
 
         assertThat(page.status()).isEqualTo(200);
         assertThat(page.text())
-                .contains("This is a lab")
+                .contains("Nothing here is a real host.")
                 .doesNotContain("<style")
                 .doesNotContain("<script>");
         assertThat(ask("GET", "/lab/lab.js", "").status()).isEqualTo(200);

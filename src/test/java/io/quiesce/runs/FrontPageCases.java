@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
+import io.quiesce.runs.overview.Overview;
 import io.quiesce.runs.search.RunSearch;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import org.camunda.bpm.engine.HistoryService;
 import org.junit.jupiter.api.Test;
@@ -21,7 +25,7 @@ interface FrontPageCases extends TidyUpRuns {
         HttpResponse<String> front = get("edda", "/");
 
         assertThat(front.statusCode()).isEqualTo(200);
-        assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</span>");
+        assertThat(front.body()).contains("All runbooks in folders are deployed.", ">edda</a>");
         assertThat(front.body())
                 .doesNotContain(run, "the true reason", "no broom", "Ask somebody", "olga", "ovs-lab")
                 .doesNotContain("href=\"/runs", "/camunda/app/tasklist/");
@@ -66,10 +70,10 @@ interface FrontPageCases extends TidyUpRuns {
         String front = get("olga", "/?all=true").body();
 
         assertThat(front)
-                .contains("#/?processStart=open-vstorage-restart&amp;cluster=ovs-lab\"")
+                .contains("href=\"/start/open-vstorage-restart?cluster=ovs-lab\"")
                 .contains("Switches the nodes on and brings all back as it was before the last shutdown.");
-        assertThat(front).doesNotContain("?processStart=sweep");
-        assertThat(get("aude", "/").body()).doesNotContain("?processStart=");
+        assertThat(front).doesNotContain("/start/sweep");
+        assertThat(get("aude", "/").body()).doesNotContain("/start/", "/clusters/check");
     }
 
     @Test
@@ -107,13 +111,13 @@ interface FrontPageCases extends TidyUpRuns {
     default void frontPageShowsTheHolderAndStateOfACluster() {
         finish(start("because"));
         String ended = finish(start("because", "ovs-lab/ovs-m1"));
-        assertThat(get("aude", "/").body()).contains(">Free</a>");
+        assertThat(get("aude", "/").body()).contains("Not checked yet", ">ovs-m1: Everything is tidy</a>");
         String run = start("because");
         lease(run);
         try {
             String front = get("aude", "/").body();
             assertThat(front)
-                    .contains(">Tidy up waits for an answer</span>", "used by olga for ")
+                    .contains(">Tidy up waits for an answer</span>", ">olga, for ")
                     .contains("href=\"/runs/" + ended + "\">ovs-lab/ovs-m1: Everything is tidy</a>")
                     .doesNotContain("Effect unknown");
 
@@ -131,8 +135,8 @@ interface FrontPageCases extends TidyUpRuns {
         runtime().deleteProcessInstance(deleted, "not wanted");
 
         assertThat(get("aude", "/").body())
-                .contains("href=\"/runs/" + deleted + "\">A run was deleted; the state is not known</a>")
-                .doesNotContain("href=\"/runs/" + ended + "\">Free");
+                .contains("href=\"/runs/" + deleted + "\">A run was deleted</a>")
+                .doesNotContain("href=\"/runs/" + ended + "\">Everything is tidy");
     }
 
     @Test
@@ -171,7 +175,7 @@ interface FrontPageCases extends TidyUpRuns {
         recordOutput(rejected, "df", "");
         runtime().deleteProcessInstance(rejected, "not wanted");
 
-        assertThat(get("aude", "/").body()).contains("href=\"/runs/" + ended + "\">Free</a>");
+        assertThat(get("aude", "/").body()).contains("href=\"/runs/" + ended + "\">Everything is tidy</a>");
 
         execute("update command set kind = 'act' where root_id = ?", rejected);
         assertThat(get("aude", "/").body()).contains("href=\"/runs/" + rejected + "\">A run was deleted");
@@ -182,11 +186,72 @@ interface FrontPageCases extends TidyUpRuns {
         lease("gone-with-history");
         bean(Leases.class).keepAsEffectUnknown("gone-with-history");
         try {
-            assertThat(get("aude", "/").body())
-                    .contains("Effect unknown", "used by olga for ")
-                    .doesNotContain(">Free<");
+            assertThat(get("olga", "/").body())
+                    .contains("Effect unknown", ">olga, for ")
+                    .doesNotContain("/start/");
         } finally {
             bean(Leases.class).release("gone-with-history");
         }
+    }
+
+    @Test
+    default void thePageOfQuestionsAndTheBarHaveTheOpenOnes() {
+        String run = start("because");
+
+        assertThat(get("arno", "/questions?all=true").body())
+                .contains("href=\"/runs/" + run + "#questions\"")
+                .containsPattern("aria-current=\"page\">Questions<span class=\"q-open\"> [1-9]");
+        assertThat(get("edda", "/questions").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    default void theBarTellsAStrangerNothing() {
+        start("because");
+
+        String bar = send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + "/bar?page=/lab")))
+                .body();
+
+        assertThat(bar).contains("href=\"/login?to=/lab\"").doesNotContain("Questions", "q-open", "Tasklist");
+        assertThat(get("aude", "/bar").body()).contains(">Cockpit<").doesNotContain(">Tasklist<", ">Admin<");
+    }
+
+    @Test
+    default void aRefusedStartShowsItsFormAgainWithTheReason() {
+        HttpResponse<String> page = send(request("olga", "/start/open-vstorage-shutdown")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("cluster=ovs-lab&reason=%3Cb%3Efans&drainLimit=soon&planOnly=true")));
+
+        assertThat(page.statusCode()).isEqualTo(409);
+        assertThat(page.body())
+                .containsPattern("role=\"alert\">[^<]*soon")
+                .contains("&lt;b&gt;fans</textarea>")
+                .containsPattern("name=\"planOnly\"[^>]*checked");
+    }
+
+    @Test
+    default void theStartFormIsOnlyForOperatorsAndKnownNames() {
+        String form = "/start/open-vstorage-stop-server?cluster=ovs-lab&node=ovs-m1";
+
+        assertThat(get("olga", form).body()).containsPattern("<option value=\"ovs-m1\"\\s+selected");
+        assertThat(get("arno", form).statusCode()).isEqualTo(403);
+        assertThat(post("arno", form, "").statusCode()).isEqualTo(403);
+        assertThat(get("olga", "/start/open-vstorage-shutdown?cluster=nope").statusCode())
+                .isEqualTo(404);
+        assertThat(get("olga", "/start/tidy-up?cluster=ovs-lab").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    default void theQueriesOfTheFrontPageDoNotGrowWithTheRuns(@Autowired Overview overview) {
+        int[] queries = new int[2];
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 10; i++) {
+                start("because");
+                finish(start("because"));
+            }
+            overview.now(false);
+            queries[round] = Queries.sentBy(() -> overview.now(false));
+        }
+
+        assertThat(queries[1]).isPositive().isEqualTo(queries[0]);
     }
 }

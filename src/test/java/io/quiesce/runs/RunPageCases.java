@@ -23,7 +23,7 @@ interface RunPageCases extends TidyUpRuns {
 
     @Test
     default void saysThatThisIsALab() {
-        assertThat(get("olga", "/runs/" + start("because")).body()).contains("This is a lab");
+        assertThat(get("olga", "/runs/" + start("because")).body()).contains("href=\"/lab\">Lab, no real hosts");
     }
 
     @Test

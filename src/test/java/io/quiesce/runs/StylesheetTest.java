@@ -15,6 +15,8 @@ class StylesheetTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "src/main/resources/static/assets/runs/bar.css",
+                "src/main/resources/static/assets/runs/camunda.css",
                 "src/main/resources/static/assets/runs/run.css",
                 "src/main/resources/static/assets/runs/print.css"
             })

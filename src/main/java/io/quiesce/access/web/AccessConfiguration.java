@@ -72,6 +72,9 @@ class AccessConfiguration {
         "/runs/**",
         "/notices/**",
         "/in-advance/**",
+        "/bar",
+        "/questions",
+        "/start/**",
         "/power-failure",
         "/readiness",
         "/login",
@@ -121,7 +124,7 @@ class AccessConfiguration {
             IdentityService identities = engine.getIdentityService();
             Rights rights = new Rights(identities, engine.getAuthorizationService());
             rights.establish();
-            rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators");
+            rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators", "the same as Administrators");
             rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
             People people =
                     new People(identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
@@ -227,7 +230,7 @@ class AccessConfiguration {
                 // an ending event stream is dispatched once more, after its response is committed
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD, ASYNC)
                         .permitAll()
-                        .requestMatchers(paths("/login", "/logout"))
+                        .requestMatchers(paths("/login", "/logout", "/bar"))
                         .permitAll()
                         .anyRequest()
                         .authenticated())

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.runbooks.rules.model.Originals;
+import java.util.function.Predicate;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
@@ -23,14 +24,23 @@ public final class FurtherFields {
 
     /** Takes the id of a runbook. Returns false if that runbook is not deployed. */
     public boolean areAskedBy(String runbook) {
+        return holdsForLatest(
+                runbook, latest -> deployed.of(latest).fields().stream().anyMatch(field -> !isKnown(runbook, field)));
+    }
+
+    /** Whether the runbook has a plan, so that its start form can offer a plan-only run. */
+    public boolean hasPlan(String runbook) {
+        return holdsForLatest(runbook, deployed::hasPlan);
+    }
+
+    private boolean holdsForLatest(String runbook, Predicate<ProcessDefinition> test) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {
                     ProcessDefinition latest =
                             context.getProcessDefinitionManager().findLatestDefinitionByKeyAndTenantId(runbook, null);
-                    return latest != null
-                            && deployed.of(latest).fields().stream().anyMatch(field -> !isKnown(runbook, field));
+                    return latest != null && test.test(latest);
                 }));
     }
 

@@ -31,13 +31,19 @@ public final class FormReader {
 
     /** Reads a form's JSON and fills in the variables, which are strings, numbers, lists and maps as in JSON. */
     public AskedForm read(String form, Map<String, @Nullable Object> values) {
-        return new FormPass(new Feel(engine, values)).of(Json.readTree("a deployed form", form));
+        return new FormPass(new Feel(engine, values), true).of(Json.readTree("a deployed form", form));
+    }
+
+    /** Reads a start form, in which {@code decision} and {@code comment} are fields like any other. */
+    public AskedForm readStart(String form, Map<String, @Nullable Object> values) {
+        return new FormPass(new Feel(engine, values), false).of(Json.readTree("a deployed form", form));
     }
 
     /** One form while it is read. */
     private static final class FormPass {
 
         private final Feel feel;
+        private final boolean isQuestion;
         private final List<FormPart> parts = new ArrayList<>();
         private final List<FormField> fields = new ArrayList<>();
         private final Map<String, String> costByChoice = new TreeMap<>();
@@ -45,7 +51,8 @@ public final class FormReader {
         private String title = "";
         private String comment = "";
 
-        FormPass(Feel feel) {
+        FormPass(Feel feel, boolean isQuestion) {
+            this.isQuestion = isQuestion;
             this.feel = feel;
         }
 
@@ -53,7 +60,8 @@ public final class FormReader {
             List<JsonNode> components = new ArrayList<>();
             collect(form, components);
             components.stream()
-                    .filter(component -> component.path("key").asText().equals(DECISION))
+                    .filter(component ->
+                            isQuestion && component.path("key").asText().equals(DECISION))
                     .findFirst()
                     .ifPresent(decision -> options = options(decision));
             components.forEach(this::add);
@@ -147,9 +155,9 @@ public final class FormReader {
         private void field(JsonNode field, String type) {
             String key = field.path("key").asText();
             String label = FormText.filled(field.path("label").asText(), feel);
-            if (key.equals(COMMENT)) {
+            if (isQuestion && key.equals(COMMENT)) {
                 comment = label;
-            } else if (!key.isEmpty() && !key.equals(DECISION)) {
+            } else if (!key.isEmpty() && !(isQuestion && key.equals(DECISION))) {
                 Object present = feel.values().get(key);
                 fields.add(new FormField(
                         key,

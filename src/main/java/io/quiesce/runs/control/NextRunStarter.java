@@ -7,11 +7,13 @@ import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.visitor.RunRefused;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.RuntimeService;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Starts a runbook for a {@link StartButton}. */
@@ -58,9 +60,10 @@ public final class NextRunStarter {
         return variables;
     }
 
-    public String start(String runbook, Map<String, Object> variables) {
+    public String start(String runbook, Map<String, ? extends @Nullable Object> variables) {
         try {
-            return runtime.startProcessInstanceByKey(runbook, variables).getId();
+            return runtime.startProcessInstanceByKey(runbook, new HashMap<>(variables))
+                    .getId();
         } catch (RuntimeException e) {
             throw Refusal.among(e)
                     .map(refusal -> (RuntimeException) RunRefused.notNow(String.valueOf(refusal.getMessage())))

@@ -47,6 +47,7 @@ record SelfContained(List<String> libraries, String script, String style, String
                         "vendor/bpmn-js/diagram-js.css",
                         "vendor/bpmn-js/bpmn-js.css",
                         "vendor/uplot/uPlot.min.css",
+                        "runs/bar.css",
                         "runs/run.css",
                         "runs/answer.css",
                         "runs/print.css")

@@ -11,6 +11,12 @@ public final class StateWords {
 
     /** Such as {@code ceph-lab serves no data: 5 of 5 OSDs are down.} The reason is the worst result. */
     public static String headline(ClusterState state) {
+        List<CheckResult> problems = state.problems();
+        return verdict(state) + (problems.isEmpty() ? "." : ": " + sentence(problems.get(0)));
+    }
+
+    /** Such as {@code ceph-lab serves no data}, without a full stop. */
+    public static String verdict(ClusterState state) {
         String verdict =
                 switch (state.service()) {
                     case SERVES_DATA -> "%s serves data";
@@ -18,13 +24,11 @@ public final class StateWords {
                     case SERVES_NO_DATA -> "%s serves no data";
                     case UNKNOWN -> "The state of %s is unknown";
                 };
-        List<CheckResult> problems = state.problems();
-        String reason = problems.isEmpty() ? "." : ": " + sentence(problems.get(0));
-        return verdict.formatted(state.cluster()) + reason;
+        return verdict.formatted(state.cluster());
     }
 
     /** Monitoring plugins often leave out the full stop. */
-    static String sentence(CheckResult result) {
+    public static String sentence(CheckResult result) {
         String text = result.sentence().isBlank() ? result.name() : result.sentence();
         return text.matches("(?s).*[.!?]") ? text : text + ".";
     }

@@ -4,29 +4,33 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.plan.ClusterState;
+import io.quiesce.plan.Readiness;
 import io.quiesce.runs.control.KeptCluster;
 import io.quiesce.runs.control.KeptReason;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.history.RunbookEnd;
 import io.quiesce.runs.history.RunbookEnds;
 import io.quiesce.runs.live.ClusterNodes;
 import io.quiesce.runs.live.NodeSeen;
 import io.quiesce.runs.search.LastRuns;
+import io.quiesce.schedule.Readinesses;
+import io.quiesce.status.ClusterStatus;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Finds out for each cluster who holds it, and how the last run left it. Thread-safe. */
+/** Reads what is known about all clusters. Each query answers for all of them. Thread-safe. */
 @Component
 final class ClusterStates {
 
     private final Inventory inventory;
+    private final ClusterStatus status;
+    private final Readinesses readinesses;
     private final Leases leases;
     private final KeptCluster kept;
     private final RunList runs;
@@ -34,8 +38,17 @@ final class ClusterStates {
     private final ClusterNodes nodes;
 
     ClusterStates(
-            Inventory inventory, Leases leases, KeptCluster kept, RunList runs, LastRuns lastRuns, ClusterNodes nodes) {
+            Inventory inventory,
+            ClusterStatus status,
+            Readinesses readinesses,
+            Leases leases,
+            KeptCluster kept,
+            RunList runs,
+            LastRuns lastRuns,
+            ClusterNodes nodes) {
         this.inventory = inventory;
+        this.status = status;
+        this.readinesses = readinesses;
         this.leases = leases;
         this.kept = kept;
         this.runs = runs;
@@ -45,24 +58,46 @@ final class ClusterStates {
 
     /** @param asking the ids of the runs that wait for a person */
     List<ClusterNow> all(Set<String> asking, RunbookEnds ends) {
-        Map<String, List<NodeSeen>> sightings = nodes.all();
-        Map<String, Lease> held = leases.all().stream().collect(Collectors.toMap(Lease::cluster, lease -> lease));
+        Map<String, ClusterUse> uses = uses(asking);
         Map<String, RunFacts> lastByCluster = lastRuns.all(ends);
-        Map<String, RunFacts> holders = runs.factsById(held.values().stream().map(Lease::runId));
+        Set<String> checking = status.beingChecked();
+        Map<String, ClusterState> states = status.all();
+        List<Readiness> readiness = readinesses.all();
+        Map<String, List<NodeSeen>> sightings = nodes.all();
         List<ClusterNow> clusters = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
-            Lease lease = held.get(cluster.name());
-            ClusterUse use = lease == null ? null : use(lease, holders.get(lease.runId()), asking);
-            RunFacts last = lastByCluster.get(cluster.name());
-            Optional<RunbookEnd> end = last == null ? Optional.empty() : ends.of(last);
-            List<NodeSeen> seen = sightings.getOrDefault(cluster.name(), List.of());
-            clusters.add(new ClusterNow(cluster.name(), cluster.stack(), seen, use, last, end));
+            String name = cluster.name();
+            ClusterUse use = uses.get(name);
+            RunFacts last = lastByCluster.get(name);
+            clusters.add(new ClusterNow(
+                    name,
+                    cluster.stack(),
+                    StateNow.of(states.get(name), checking.contains(name), use, last),
+                    new Hosts(sightings.getOrDefault(name, List.of())),
+                    readiness.stream()
+                            .filter(each -> each.cluster().equals(name))
+                            .toList(),
+                    use,
+                    last,
+                    last == null ? Optional.empty() : ends.of(last)));
         }
         return clusters;
     }
 
-    private ClusterUse use(Lease lease, @Nullable RunFacts holder, Set<String> asking) {
-        Optional<KeptReason> reason = kept.reason(lease.runId(), holder != null && holder.isActive());
-        return new ClusterUse(lease, holder, asking.contains(lease.runId()), reason.orElse(null));
+    private Map<String, ClusterUse> uses(Set<String> asking) {
+        List<Lease> held = leases.all();
+        Map<String, RunFacts> holders = runs.factsById(held.stream().map(Lease::runId));
+        Set<String> effectUnknown = leases.runsWithEffectUnknown();
+        Map<String, ClusterUse> uses = new HashMap<>();
+        for (Lease lease : held) {
+            RunFacts holder = holders.get(lease.runId());
+            boolean isActive = holder != null && holder.isActive();
+            // only the rare lock that outlasts its run costs queries of its own
+            KeptReason reason = isActive && !effectUnknown.contains(lease.runId())
+                    ? null
+                    : kept.reason(lease.runId(), isActive).orElse(null);
+            uses.put(lease.cluster(), new ClusterUse(lease, holder, asking.contains(lease.runId()), reason));
+        }
+        return uses;
     }
 }

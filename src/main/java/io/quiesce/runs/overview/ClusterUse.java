@@ -22,6 +22,14 @@ record ClusterUse(Lease lease, @Nullable RunFacts holder, boolean asks, @Nullabl
         return asks ? Tone.waits : Tone.work;
     }
 
+    String place() {
+        return holder == null ? lease.cluster() : holder.place();
+    }
+
+    String stateWithNode() {
+        return holder == null || holder.node().isEmpty() ? state() : holder.node() + ": " + state();
+    }
+
     String state() {
         if (kept != null) {
             return kept.label();

@@ -1,91 +1,129 @@
 package io.quiesce.runs.overview;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.command.NodePresence;
+import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Naming;
 import io.quiesce.runs.history.Tone;
-import io.quiesce.runs.live.NodeSeen;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The first line of the front page: open questions, stuck steps and the state of the clusters. Pure. */
-record Headline(Tone tone, String sentence) {
+/**
+ * The first lines of the front page: the worst state first, then runs at work, then questions. It is green only if
+ * every cluster serves data and no run holds one. Pure.
+ *
+ * @param detail what is left for the second line
+ */
+record Headline(Sign sign, String sentence, String detail) {
 
-    /** The most clusters that the headline names. The page below lists them all. */
-    private static final int NAMED = 2;
+    /** The maximum number of clusters that are named for their state, and for their run. The page lists them all. */
+    private static final int NAMED = 3;
+
+    /** A green headline tells the age of a check that is older than this. */
+    private static final Duration OLD = Duration.ofHours(1);
 
     /**
-     * @param questions the number of questions that wait for a person
-     * @param longest how long the oldest question has waited; null if there is none
+     * @param questions the number of open questions
+     * @param longest how long the oldest of them has waited
      * @param stuck the number of stuck steps
      */
-    static Headline of(long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
-        List<String> troubles = troubleSentences(questions, longest, stuck, clusters);
-        String text = String.join(" ", troubles.isEmpty() ? calmSentences(clusters) : troubles);
-        return new Headline(tone(questions, stuck, clusters), text);
-    }
-
-    private static Tone tone(long questions, long stuck, List<ClusterNow> clusters) {
+    static Headline of(List<ClusterNow> clusters, long questions, Duration longest, long stuck, Instant now) {
+        List<Statement> troubles = troubles(clusters, stuck);
+        List<Statement> activity = new ArrayList<>(runsAtWork(clusters));
         if (questions > 0) {
-            return Tone.waits;
+            activity.add(questions(questions, longest));
         }
-        if (stuck > 0 || clusters.stream().anyMatch(cluster -> cluster.tone() == Tone.bad)) {
-            return Tone.bad;
+        String noQuestion = questions == 0 ? "No question is open." : "";
+        Sign gravest = Stream.concat(troubles.stream(), activity.stream())
+                .map(Statement::sign)
+                .min(Comparator.naturalOrder())
+                .orElse(Sign.over);
+        if (!troubles.isEmpty()) {
+            return new Headline(gravest, text(troubles), (text(activity) + " " + noQuestion).strip());
         }
-        boolean anyToBringBack = clusters.stream().map(ClusterNow::next).anyMatch(Optional::isPresent);
-        boolean anySeen = clusters.stream().map(ClusterNow::latestSighting).anyMatch(Optional::isPresent);
-        return anySeen && !anyToBringBack ? Tone.good : Tone.over;
+        return activity.isEmpty() ? calm(clusters, noQuestion, now) : new Headline(gravest, text(activity), noQuestion);
     }
 
-    private static List<String> troubleSentences(
-            long questions, @Nullable Duration longest, long stuck, List<ClusterNow> clusters) {
-        List<String> sentences = new ArrayList<>();
-        if (questions > 0 && longest != null) {
-            String waiting = Naming.counted(questions, "question") + " " + Naming.verb(questions, "waits", "wait");
-            sentences.add("%s for a person, the first for %s.".formatted(waiting, Durations.roughText(longest)));
-        }
+    private static List<Statement> troubles(List<ClusterNow> clusters, long stuck) {
+        List<Statement> troubles = new ArrayList<>(firstFew(
+                clusters.stream()
+                        .flatMap(cluster -> cluster.trouble().stream())
+                        .sorted(Comparator.comparing(Statement::sign))
+                        .toList(),
+                "needs attention.",
+                "need attention."));
         if (stuck > 0) {
-            sentences.add("%s %s stuck.".formatted(Naming.counted(stuck, "step"), Naming.verb(stuck, "is", "are")));
+            String steps = Naming.counted(stuck, "step") + " " + Naming.verb(stuck, "is", "are");
+            troubles.add(new Statement(Sign.bad, steps + " stuck."));
         }
-        sentences.addAll(clusterSentences(clusters, cluster -> cluster.tone() == Tone.bad));
-        return sentences;
+        return troubles;
     }
 
-    private static List<String> calmSentences(List<ClusterNow> clusters) {
-        List<String> sentences = new ArrayList<>(List.of("No question is open."));
-        sentences.addAll(clusterSentences(clusters, cluster -> cluster.next().isPresent()));
-        sentences.add(nodesSentence(clusters));
-        return sentences;
+    private static List<Statement> runsAtWork(List<ClusterNow> clusters) {
+        List<Statement> runs = new ArrayList<>();
+        for (ClusterNow cluster : clusters) {
+            ClusterUse use = cluster.use();
+            if (use != null && use.tone() == Tone.work) {
+                runs.add(new Statement(Sign.work, "%s: %s.".formatted(use.place(), use.state())));
+            }
+        }
+        return firstFew(runs, "has a run at work.", "have a run at work.");
     }
 
-    private static List<String> clusterSentences(List<ClusterNow> clusters, Predicate<ClusterNow> wanted) {
-        return clusters.stream()
-                .filter(wanted)
-                .limit(NAMED)
-                .map(ClusterNow::sentence)
+    private static List<Statement> firstFew(List<Statement> all, String ofOne, String ofMany) {
+        int more = all.size() - NAMED;
+        if (more <= 0) {
+            return all;
+        }
+        String rest = Naming.counted(more, "more cluster") + " " + Naming.verb(more, ofOne, ofMany);
+        return Stream.concat(
+                        all.stream().limit(NAMED),
+                        Stream.of(new Statement(all.get(NAMED).sign(), rest)))
                 .toList();
     }
 
-    private static String nodesSentence(List<ClusterNow> clusters) {
-        List<NodeSeen> nodes =
-                clusters.stream().flatMap(cluster -> cluster.nodes().stream()).toList();
-        long off = NodeSeen.count(nodes, NodePresence.DOWN);
-        long on = NodeSeen.count(nodes, NodePresence.UP);
-        if (off > 0) {
-            return "%d of %s %s off."
-                    .formatted(off, Naming.counted(nodes.size(), "node"), Naming.verb(off, "is", "are"));
+    private static Statement questions(long count, Duration longest) {
+        String time = Durations.roughText(longest);
+        return new Statement(
+                Sign.waits,
+                count == 1
+                        ? "1 question has waited for %s.".formatted(time)
+                        : "%d questions wait, the first for %s.".formatted(count, time));
+    }
+
+    private static Headline calm(List<ClusterNow> clusters, String noQuestion, Instant now) {
+        List<ClusterState> serving = clusters.stream()
+                .filter(cluster -> cluster.use() == null)
+                .flatMap(cluster -> cluster.state().valid().stream())
+                .toList();
+        int count = serving.size();
+        if (count == 0) {
+            return new Headline(Sign.over, "No run is at work. No cluster has a current check.", noQuestion);
         }
-        long unseen = nodes.stream().filter(node -> node.at() == null).count();
-        long silent = nodes.size() - on - unseen;
-        if (silent == 0 && on > 0) {
-            return "All %s that were looked at are on.".formatted(Naming.counted(on, "node"));
+        String detail = noQuestion + oldCheck(serving, now).orElse("");
+        if (count < clusters.size()) {
+            String sentence = "%d of %d clusters %s data. The rest is not checked."
+                    .formatted(count, clusters.size(), Naming.verb(count, "serves", "serve"));
+            return new Headline(Sign.over, sentence, detail);
         }
-        return unseen == nodes.size()
-                ? "No run has looked at a node yet."
-                : "%s %s silent.".formatted(Naming.counted(silent, "node"), Naming.verb(silent, "was", "were"));
+        String all = count == 1 ? clusters.get(0).name() + " serves" : "All " + count + " clusters serve";
+        return new Headline(Sign.good, all + " data.", detail);
+    }
+
+    private static Optional<String> oldCheck(List<ClusterState> states, Instant now) {
+        return states.stream()
+                .map(state -> Duration.between(state.checkedAt(), now))
+                .max(Comparator.naturalOrder())
+                .filter(age -> age.compareTo(OLD) > 0)
+                .map(age -> " The oldest check was %s ago.".formatted(Durations.roughText(age)));
+    }
+
+    private static String text(List<Statement> statements) {
+        return statements.stream().map(Statement::sentence).collect(Collectors.joining(" "));
     }
 }

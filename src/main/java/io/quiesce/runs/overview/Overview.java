@@ -1,18 +1,22 @@
 package io.quiesce.runs.overview;
 
-import io.quiesce.basics.Durations;
+import io.quiesce.plan.Caution;
+import io.quiesce.plan.ClusterState;
+import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.RunbookEnds;
+import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.StartableRunbooks;
-import io.quiesce.runs.history.Tone;
 import io.quiesce.runs.overview.LongestWaits.AskingRun;
 import io.quiesce.runs.overview.LongestWaits.RunWithIncident;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.transcript.Cautions;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +36,9 @@ public final class Overview {
     /** The maximum length of each list when the user asks for all entries. */
     private static final int AT_MOST = 10_000;
 
+    /** The default length of the list on the page of questions. */
+    private static final int QUESTIONS = 50;
+
     /** How many ended runs are shown. A link leads to the others. */
     private static final int LATELY = 5;
 
@@ -42,6 +49,10 @@ public final class Overview {
     private final RunSearch search;
     private final LongestWaits waits;
     private final StartableRunbooks startable;
+    private final StartButtons buttons;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final ZoneId zone;
     private final Clock clock;
     private final TransactionTemplate oneConnection;
 
@@ -51,6 +62,10 @@ public final class Overview {
             RunSearch search,
             LongestWaits waits,
             StartableRunbooks startable,
+            StartButtons buttons,
+            ClusterStatus status,
+            Cautions cautions,
+            ZoneId zone,
             Clock clock,
             PlatformTransactionManager transactions) {
         this.states = states;
@@ -58,6 +73,10 @@ public final class Overview {
         this.search = search;
         this.waits = waits;
         this.startable = startable;
+        this.buttons = buttons;
+        this.status = status;
+        this.cautions = cautions;
+        this.zone = zone;
         this.clock = clock;
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
@@ -66,33 +85,34 @@ public final class Overview {
     /**
      * The content of the front page.
      *
-     * @param at when the data was read
+     * @param time when the data was read
      * @param running the active runs that are not shown with a cluster, the newest first
      * @param waiting the open questions, the longest wait first
      * @param stuck the stuck steps, the longest wait first
      * @param ended the most recently ended runs
      */
     public record FrontPageContent(
-            Instant at,
+            PageTime time,
             Headline headline,
-            List<ClusterNow> clusters,
+            List<ClusterRow> clusters,
             ListHead<RunFacts> running,
             ListHead<AskingRun> waiting,
             ListHead<RunWithIncident> stuck,
-            List<RecentRun> ended) {
+            List<EndedRun> ended) {
 
         public FrontPageContent {
             clusters = List.copyOf(clusters);
             ended = List.copyOf(ended);
         }
-
-        /** Formats the time since {@code moment} roughly, so that the text rarely changes. */
-        public String since(Instant moment) {
-            return Durations.roughText(Duration.between(moment, at));
-        }
     }
 
-    record RecentRun(RunFacts run, Tone tone) {}
+    /** The content of the page of questions. */
+    public record OpenQuestions(PageTime time, ListHead<AskingRun> waiting) {}
+
+    /** @param all whether to return the full list instead of its first entries */
+    public OpenQuestions questions(boolean all) {
+        return new OpenQuestions(new PageTime(clock.instant(), zone), waits.questions(all ? AT_MOST : QUESTIONS));
+    }
 
     /** @param all whether to return the full lists instead of their first entries */
     public FrontPageContent now(boolean all) {
@@ -100,24 +120,44 @@ public final class Overview {
         // outside the transaction, which an unreadable form or diagram would roll back
         ListHead<AskingRun> waiting = waits.questions(atMost);
         ListHead<RunWithIncident> stuck = waits.stuck(atMost);
-        return Objects.requireNonNull(oneConnection.execute(status -> read(waiting, stuck, atMost)));
+        return Objects.requireNonNull(oneConnection.execute(transaction -> read(waiting, stuck, atMost)));
     }
 
     private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
-        Instant now = clock.instant();
+        PageTime time = new PageTime(clock.instant(), zone);
         RunbookEnds ends = startable.ends();
         List<ClusterNow> clusters = states.all(waits.askingRunIds(), ends);
         Duration longest = waiting.isEmpty()
-                ? null
-                : Duration.between(waiting.first().get(0).task().since(), now);
-        Headline headline = Headline.of(waiting.total(), longest, stuck.total(), clusters);
+                ? Duration.ZERO
+                : Duration.between(waiting.first().get(0).task().since(), time.now());
+        Headline headline = Headline.of(clusters, waiting.total(), longest, stuck.total(), time.now());
+        List<Caution> open = cautions.open();
+        List<ClusterRow> rows =
+                clusters.stream().map(cluster -> row(cluster, ends, open, time)).toList();
         return new FrontPageContent(
-                now, headline, clusters, runsWithoutCluster(clusters, atMost), waiting, stuck, endedRuns(ends));
+                time, headline, rows, runsWithoutCluster(clusters, atMost), waiting, stuck, endedRuns(ends));
     }
 
-    private List<RecentRun> endedRuns(RunbookEnds ends) {
-        return runs.facts(search.recentlyEndedIds(LATELY)).stream()
-                .map(run -> new RecentRun(run, run.tone(ends.of(run))))
+    private ClusterRow row(ClusterNow cluster, RunbookEnds ends, List<Caution> open, PageTime time) {
+        List<StartableRunbook> runbooks = ends.runbooks();
+        return new ClusterRow(
+                cluster,
+                Activity.of(cluster, runbooks, time),
+                MainButton.of(
+                        cluster,
+                        remedy -> buttons.of(cluster.name(), remedy, runbooks),
+                        run -> buttons.next(run, ends)),
+                StartMenu.of(cluster, runbooks, time.now()),
+                open.stream()
+                        .filter(each -> each.cluster().equals(cluster.name()))
+                        .toList());
+    }
+
+    private List<EndedRun> endedRuns(RunbookEnds ends) {
+        List<String> ids = search.recentlyEndedIds(LATELY);
+        Map<String, ClusterState> after = status.afterEach(ids);
+        return runs.facts(ids).stream()
+                .map(run -> new EndedRun(run, run.tone(ends.of(run)), after.get(run.id())))
                 .toList();
     }
 

@@ -40,6 +40,10 @@ public record Visitor(String person, Set<String> groups) {
         return has(Privilege.START);
     }
 
+    public boolean mayCheck() {
+        return has(Privilege.CHECK);
+    }
+
     public boolean has(Privilege privilege) {
         return groups.stream().anyMatch(privilege::isGrantedTo);
     }

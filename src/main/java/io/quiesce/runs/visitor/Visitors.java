@@ -30,7 +30,8 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
     public void addInterceptors(InterceptorRegistry registry) {
         registry.addInterceptor(requiring(Privilege.SEE_FRONT_PAGE)).addPathPatterns("/");
         registry.addInterceptor(requiring(Privilege.SEE_RUNS))
-                .addPathPatterns("/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/readiness");
+                .addPathPatterns(
+                        "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness");
     }
 
     private HandlerInterceptor requiring(Privilege privilege) {

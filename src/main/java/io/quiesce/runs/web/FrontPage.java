@@ -4,9 +4,9 @@ import io.quiesce.notifications.channels.MissingAddresses;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.runbooks.deploy.NotDeployed;
-import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.overview.Overview;
 import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.transcript.RefusedAttempts;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,7 +18,7 @@ final class FrontPage {
 
     private final Overview overview;
     private final NotDeployed notDeployed;
-    private final StartableRunbooks startable;
+    private final RefusedAttempts refused;
     private final MissingAddresses addresses;
     private final Approvals approvals;
     private final PowerFailures failures;
@@ -26,13 +26,13 @@ final class FrontPage {
     FrontPage(
             Overview overview,
             NotDeployed notDeployed,
-            StartableRunbooks startable,
+            RefusedAttempts refused,
             MissingAddresses addresses,
             Approvals approvals,
             PowerFailures failures) {
         this.overview = overview;
         this.notDeployed = notDeployed;
-        this.startable = startable;
+        this.refused = refused;
         this.addresses = addresses;
         this.approvals = approvals;
         this.failures = failures;
@@ -48,12 +48,21 @@ final class FrontPage {
         model.addAttribute("notDeployed", notDeployed.now());
         if (visitor.mayView()) {
             model.addAttribute("now", overview.now(all));
-            model.addAttribute("runbooks", startable.runbooks());
+            model.addAttribute("refusedTimers", refused.ofTimers());
             model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());
             model.addAttribute("failures", failures);
             model.addAttribute("inAdvance", approvals.open());
         }
         return "home";
+    }
+
+    /** @param all whether a long list is shown in full */
+    @GetMapping("/questions")
+    String questions(@RequestParam(defaultValue = "false") boolean all, Model model) {
+        Overview.OpenQuestions open = overview.questions(all);
+        model.addAttribute("waiting", open.waiting());
+        model.addAttribute("time", open.time());
+        return "questions";
     }
 }

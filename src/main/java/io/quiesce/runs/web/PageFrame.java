@@ -1,6 +1,8 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.runs.bar.Bars;
 import io.quiesce.runs.visitor.Visitor;
+import jakarta.servlet.http.HttpServletRequest;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -18,17 +20,23 @@ final class PageFrame {
     private final ZoneId zone;
     private final Clock clock;
     private final IdentityService identity;
+    private final Bars bars;
     private final boolean lab;
 
-    PageFrame(ZoneId zone, Clock clock, IdentityService identity, @Value("${quiesce.lab:false}") boolean lab) {
+    PageFrame(
+            ZoneId zone, Clock clock, IdentityService identity, Bars bars, @Value("${quiesce.lab:false}") boolean lab) {
         this.zone = zone;
         this.clock = clock;
         this.identity = identity;
+        this.bars = bars;
         this.lab = lab;
     }
 
     @ModelAttribute
-    void fill(Model model) {
+    void fill(Model model, HttpServletRequest request) {
+        // the template makes the bar, so that a request for JSON pays no query for it
+        model.addAttribute("bars", bars);
+        model.addAttribute("shownPath", request.getServletPath());
         // the clock shows this time until the page's script takes over
         model.addAttribute("clock", Instant.now(clock));
         model.addAttribute("zone", zone.getId());

@@ -1,99 +1,107 @@
 package io.quiesce.runs.overview;
 
+import static io.quiesce.plan.CheckStatus.CRITICAL;
+import static io.quiesce.plan.CheckStatus.OK;
+import static io.quiesce.plan.CheckStatus.UNKNOWN;
+import static io.quiesce.plan.CheckStatus.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.NodePresence;
-import io.quiesce.inventory.Stack;
-import io.quiesce.lease.Lease;
 import io.quiesce.runs.control.KeptReason;
-import io.quiesce.runs.history.Tone;
-import io.quiesce.runs.live.NodeSeen;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HeadlineTest {
 
-    private static final Instant THEN = Instant.parse("2026-03-14T03:00:00Z");
-
-    private static ClusterNow cluster(@Nullable KeptReason kept, NodePresence... nodes) {
-        List<NodeSeen> seen = new ArrayList<>();
-        for (NodePresence presence : nodes) {
-            seen.add(new NodeSeen("n" + (seen.size() + 1), presence, THEN));
-        }
-        Lease lease = kept == null ? null : new Lease("ovs", "4711", "x-down", "olga", "why", Map.of(), THEN);
-        return new ClusterNow(
-                "ovs",
-                Stack.called("x"),
-                seen,
-                lease == null ? null : new ClusterUse(lease, null, false, kept),
-                null,
-                Optional.empty());
+    private static Headline headline(long questions, long stuck, CephCluster... clusters) {
+        List<ClusterNow> all = Stream.of(clusters).map(CephCluster::now).toList();
+        return Headline.of(all, questions, Duration.ofMinutes(23), stuck, CephCluster.NOW);
     }
 
-    private static Headline quiet(NodePresence... nodes) {
-        return Headline.of(0, null, 0, List.of(cluster(null, nodes)));
+    private static CephCluster cluster(String name) {
+        return new CephCluster(name);
     }
 
     @Test
-    void saysHowLongTheFirstQuestionHasWaited() {
-        Headline headline = Headline.of(2, Duration.ofMinutes(23), 0, List.of(cluster(null, NodePresence.UP)));
+    void namesTheWorstStateFirstThenRunsThenQuestions() {
+        Headline headline = headline(
+                2,
+                0,
+                cluster("a").checked(OK).running("Shutdown"),
+                cluster("b").checked(UNKNOWN),
+                cluster("c").checked(WARNING),
+                cluster("d").checked(CRITICAL));
 
-        assertThat(headline.tone()).isEqualTo(Tone.waits);
-        assertThat(headline.sentence()).isEqualTo("2 questions wait for a person, the first for 23 min.");
+        assertThat(headline)
+                .isEqualTo(new Headline(
+                        Sign.bad,
+                        "d serves no data. c is degraded. The state of b is unknown.",
+                        "a: Shutdown is at work. 2 questions wait, the first for 23 min."));
     }
 
     @Test
-    void namesAClusterInTrouble() {
-        Headline headline = Headline.of(0, null, 1, List.of(cluster(KeptReason.unknown, NodePresence.UP)));
-
-        assertThat(headline.tone()).isEqualTo(Tone.bad);
-        assertThat(headline.sentence()).isEqualTo("1 step is stuck. ovs: Effect unknown.");
+    void isNotGreenDuringAShutdown() {
+        assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
+                .isEqualTo(new Headline(Sign.work, "a: Shutdown is at work.", "No question is open."));
     }
 
     @Test
-    void countsTheNodesWhenNothingIsGoingOn() {
-        assertThat(quiet(NodePresence.UP, NodePresence.UP).sentence())
-                .isEqualTo("No question is open. All 2 nodes that were looked at are on.");
-        assertThat(quiet(NodePresence.UP, NodePresence.DOWN).sentence())
-                .isEqualTo("No question is open. 1 of 2 nodes is off.");
-        assertThat(quiet(NodePresence.UP, NodePresence.UNKNOWN).sentence())
-                .isEqualTo("No question is open. 1 node was silent.");
+    void isNotGreenAfterARunUntilTheClusterIsCheckedAgain() {
+        assertThat(headline(0, 0, cluster("a").checked(OK).ran("ceph-scrub", "", "Done"))
+                        .sign())
+                .isEqualTo(Sign.over);
+        assertThat(headline(0, 0, cluster("a").ran("ceph-scrub", "", "Done").checked(OK))
+                        .sign())
+                .isEqualTo(Sign.good);
     }
 
     @Test
-    void isNotGoodBeforeAnybodyHasLooked() {
-        assertThat(quiet().tone()).isEqualTo(Tone.over);
-        assertThat(quiet(NodePresence.UP).tone()).isEqualTo(Tone.good);
+    void isCalmButNotGreenWhileAClusterIsUnchecked() {
+        assertThat(headline(0, 0, cluster("a")).sign()).isEqualTo(Sign.over);
+        assertThat(headline(0, 0, cluster("a"), cluster("b").checked(OK)))
+                .isEqualTo(new Headline(
+                        Sign.over, "1 of 2 clusters serves data. The rest is not checked.", "No question is open."));
     }
 
     @Test
-    void ofManyNodesNamesThoseThatAreNotOn() {
-        NodePresence[] thirty = new NodePresence[30];
-        Arrays.fill(thirty, NodePresence.UP);
-        thirty[7] = NodePresence.DOWN;
-        ClusterNow cluster = cluster(null, thirty);
+    void tellsTheAgeOfAnOldCheck() {
+        List<ClusterNow> clusters = List.of(cluster("a").checked(OK).now());
 
-        assertThat(cluster.namedNodes()).extracting(NodeSeen::name).containsExactly("n8");
-        assertThat(cluster.othersOn()).isEqualTo(29);
-        assertThat(cluster.othersNotOn()).isZero();
+        assertThat(Headline.of(clusters, 0, Duration.ZERO, 0, CephCluster.NOW.plus(Duration.ofDays(3)))
+                        .detail())
+                .endsWith("The oldest check was 3 days ago.");
     }
 
     @Test
-    void ofManySilentNodesSaysHowManyAreNotNamed() {
-        NodePresence[] thirty = new NodePresence[30];
-        Arrays.fill(thirty, NodePresence.UNKNOWN);
-        thirty[7] = NodePresence.UP;
-        ClusterNow cluster = cluster(null, thirty);
+    void aQuestionIsTheHeadlineIfAllIsWell() {
+        assertThat(headline(1, 0, cluster("a").checked(OK).heldBy("Shutdown", true, null)))
+                .isEqualTo(new Headline(Sign.waits, "1 question has waited for 23 min.", ""));
+    }
 
-        assertThat(cluster.namedNodes()).hasSize(12);
-        assertThat(cluster.othersOn()).isEqualTo(1);
-        assertThat(cluster.othersNotOn()).isEqualTo(17);
+    @Test
+    void theLastRunSpeaksOnlyWhileNoNewerStateExists() {
+        CephCluster aborted = cluster("a").checked(OK).ran("ceph-stop-host", "ce-2", "Aborted");
+
+        assertThat(headline(0, 0, aborted))
+                .extracting(Headline::sign, Headline::sentence)
+                .containsExactly(Sign.bad, "a/ce-2: Aborted.");
+        assertThat(headline(0, 0, aborted.checked(OK)).sentence()).isEqualTo("a serves data.");
+    }
+
+    @Test
+    void aKeptLockAndAStuckStepAreTrouble() {
+        assertThat(headline(0, 1, cluster("a").checked(OK).heldBy("Shutdown", false, KeptReason.unknown)))
+                .extracting(Headline::sign, Headline::sentence)
+                .containsExactly(Sign.bad, "a: Effect unknown. 1 step is stuck.");
+    }
+
+    @Test
+    void countsTheClustersThatItDoesNotName() {
+        CephCluster[] five = Stream.of("a", "b", "c", "d", "e")
+                .map(name -> cluster(name).checked(WARNING))
+                .toArray(CephCluster[]::new);
+
+        assertThat(headline(0, 0, five).sentence()).endsWith("c is degraded. 2 more clusters need attention.");
     }
 }

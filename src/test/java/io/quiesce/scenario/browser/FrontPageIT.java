@@ -73,8 +73,8 @@ class FrontPageIT {
         pages.sees(REFUSED, "Task_AssessRecovery [unknown-step]: There is no step named 'assesRecovery'.");
         assertThat(browser.driver().findElements(By.cssSelector(".q-top nav a")))
                 .extracting(link -> link.getText())
-                .containsExactly("Now");
-        assertThat(pages.text(By.tagName("main"))).doesNotContain("Clusters", "ovs-lab", "Runs in progress");
+                .containsExactly("Now", "Cockpit");
+        assertThat(pages.text(By.tagName("main"))).doesNotContain("Clusters", "ovs-lab", "Runs without");
 
         write(diagram());
         pages.sees(By.tagName("main"), "All runbooks in folders are deployed.");
@@ -133,6 +133,43 @@ class FrontPageIT {
         pages.fitOnASmallScreen();
         Axe.findsNothingSerious(browser.driver());
         pages.seesNoError();
+    }
+
+    @Test
+    void aPlanOnlyRunIsStartedOnOurOwnPageWithTheKeyboardAlone() {
+        logIn("operator");
+        pages.focus(By.cssSelector("#start-hosts-lab summary"));
+        pages.press(Keys.ENTER);
+        pages.focus(By.cssSelector("a[href^='/start/hosts-shutdown']"));
+        Axe.findsNothingSerious(browser.driver());
+        pages.press(Keys.ENTER);
+
+        pages.see(By.name("reason")).sendKeys("a drill");
+        pages.focus(By.name("planOnly"));
+        pages.press(Keys.SPACE);
+        pages.onASmallScreen();
+        pages.fitOnASmallScreen();
+        Axe.findsNothingSerious(browser.driver());
+        pages.press(Keys.ENTER);
+
+        pages.sees(By.id("answer"), "a drill");
+        pages.open(port, "/");
+        pages.sees(By.className("q-lately"), "hosts-lab: Plan only");
+    }
+
+    @Test
+    void oneLoginAndOneBarServeAllApplications() {
+        By current = By.cssSelector(".q-top [aria-current]");
+        pages.open(port, "/camunda/app/admin/default/#/groups");
+        pages.see(By.id("user")).sendKeys("admin");
+        pages.see(By.id("password")).sendKeys("lab", Keys.ENTER);
+        pages.sees(By.tagName("body"), "Auditors: read all runs");
+
+        for (String label : List.of("Cockpit", "Tasklist", "Lab, no real hosts", "Now")) {
+            pages.see(By.xpath("//header[@class='q-top']//a[.='" + label + "']"))
+                    .click();
+            pages.reads(current, label);
+        }
     }
 
     private void logIn(String person) {

@@ -47,20 +47,18 @@ final class Tasklist {
 
     void logIn(String person, String password) {
         driver.get(url);
-        // the name comes last: Tasklist moves the focus there soon after its start, even in the middle of a password
-        type(By.cssSelector("input[ng-model='password']"), password);
-        type(By.cssSelector("input[ng-model='username']"), person);
-        click(By.cssSelector("form button[type='submit']"));
+        type(By.id("user"), person);
+        type(By.id("password"), password);
+        click(text("button", "Log in"));
         see(startProcess());
     }
 
     void logOut() {
-        click(By.cssSelector("li.account > a"));
-        click(text("a", "Log out"));
-        see(By.cssSelector("input[ng-model='username']"));
+        click(text("button", "Log out"));
+        see(By.id("password"));
     }
 
-    /** Opens the start form of a runbook by the link that the front page has for a cluster. */
+    /** Opens the start form of a runbook by a link that names the cluster. */
     void openStartForm(String runbook, String cluster) {
         openStartForm(runbook + "&cluster=" + cluster);
         see(By.xpath(fieldXpath("Cluster") + "//*[contains(@class,'fjs-select-display')][normalize-space()='" + cluster
@@ -76,6 +74,10 @@ final class Tasklist {
 
     /** Sends the start form off, which leads to the page of the run. */
     void start() {
+        WebElement start = see(text("button", "Start"));
+        assertThat(driver.executeScript("return arguments[0].getBoundingClientRect().bottom <= innerHeight", start))
+                .as("the button is in the window")
+                .isEqualTo(true);
         click(text("button", "Start"));
         awaitRunPage();
     }

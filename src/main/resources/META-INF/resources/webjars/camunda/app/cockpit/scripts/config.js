@@ -1,4 +1,6 @@
-// Replaces Cockpit's empty default settings to set our name and add our tab.
+// Replaces Cockpit's empty default settings to set our name and add the bar and our tab.
+
+import '../../../../assets/runs/camunda.js';
 
 export default {
   app: {

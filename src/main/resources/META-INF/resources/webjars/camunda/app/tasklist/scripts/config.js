@@ -1,17 +1,20 @@
 // Replaces Tasklist's settings to set our name and add our scripts. The default shortcuts are repeated here, because
 // Tasklist would otherwise have none.
 
+import '../../../../assets/runs/camunda.js';
+
 export default {
   app: {
     name: 'Quiesce',
     vendor: ' '
   },
+  // Tasklist's own dates are in the browser's zone, so they name it.
+  dateFormat: { normal: 'LLL [UTC]Z', long: 'LLLL [UTC]Z' },
   customScripts: [
     'scripts/after/after.js',
     'scripts/answer/answer.js',
     'scripts/live-run/live-run.js',
     'scripts/plan/plan.js',
-    'scripts/runs/runs.js',
     'scripts/start/start.js'
   ],
   shortcuts: {

@@ -1,0 +1,44 @@
+package io.quiesce.runs.overview;
+
+import io.quiesce.plan.ClusterState.Service;
+import io.quiesce.plan.Remedy;
+import io.quiesce.runs.control.StartButton;
+import io.quiesce.runs.history.RunFacts;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one button of a cluster. It follows the state, and the last run only where no check knows better. Pure.
+ *
+ * @param start null unless the kind is {@code START}
+ */
+record MainButton(Kind kind, @Nullable StartButton start) {
+
+    enum Kind {
+        OPEN_RUN,
+        START,
+        CHECK,
+        MENU
+    }
+
+    /**
+     * @param ofRemedy gives the button of a remedy; empty if it cannot be started
+     * @param after gives the button that follows a run; empty if its end names none
+     */
+    static MainButton of(
+            ClusterNow cluster,
+            Function<Remedy, Optional<StartButton>> ofRemedy,
+            Function<RunFacts, Optional<StartButton>> after) {
+        if (cluster.use() != null) {
+            return new MainButton(Kind.OPEN_RUN, null);
+        }
+        return cluster.remedy()
+                .flatMap(ofRemedy)
+                .or(() -> cluster.lastWord()
+                        .filter(run -> !cluster.state().isAwaited())
+                        .flatMap(after))
+                .map(start -> new MainButton(Kind.START, start))
+                .orElseGet(() -> new MainButton(cluster.state().is(Service.UNKNOWN) ? Kind.CHECK : Kind.MENU, null));
+    }
+}

@@ -1,0 +1,95 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.plan.Remedy;
+import io.quiesce.runs.control.NextRunStarter;
+import io.quiesce.runs.control.StartButtons;
+import io.quiesce.runs.history.StartableRunbook;
+import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.runs.start.StartForm;
+import io.quiesce.runs.start.StartFormReader;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.Visitor;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/** Shows a runbook's start form for one cluster, and starts the run. */
+@Controller
+final class StartPage {
+
+    /** The fields that a link may fill in. Others keep the defaults of the form's author. */
+    private static final Set<String> PREFILLED = Set.of("node", "reason");
+
+    private final StartableRunbooks startable;
+    private final StartButtons buttons;
+    private final StartFormReader forms;
+    private final NextRunStarter starter;
+
+    StartPage(StartableRunbooks startable, StartButtons buttons, StartFormReader forms, NextRunStarter starter) {
+        this.startable = startable;
+        this.buttons = buttons;
+        this.forms = forms;
+        this.starter = starter;
+    }
+
+    @GetMapping("/start/{key}")
+    ModelAndView show(@PathVariable String key, @RequestParam Map<String, String> query, Visitor visitor) {
+        visitor.require(Privilege.START);
+        String cluster = query.getOrDefault(StartForm.CLUSTER, "");
+        StartableRunbook runbook = runbook(key, cluster);
+        Map<String, String> given = new HashMap<>(query);
+        given.keySet().retainAll(PREFILLED);
+        return forms.read(key, cluster, given)
+                .map(form -> page(runbook, form))
+                .orElseGet(() -> inTasklist(key, cluster));
+    }
+
+    /** Leads to the new run. A refused start shows the form again, with the reason and all that was typed. */
+    @PostMapping("/start/{key}")
+    ModelAndView start(@PathVariable String key, @RequestParam Map<String, String> sent, Visitor visitor) {
+        visitor.require(Privilege.START);
+        String cluster = sent.getOrDefault(StartForm.CLUSTER, "");
+        StartableRunbook runbook = runbook(key, cluster);
+        Optional<StartForm> form = forms.read(key, cluster, Map.of());
+        if (form.isEmpty()) {
+            return inTasklist(key, cluster);
+        }
+        try {
+            return new ModelAndView(
+                    "redirect:/runs/" + starter.start(key, form.get().variables(sent)));
+        } catch (RunRefused refused) {
+            ModelAndView page = page(runbook, form.get().filledWith(sent)).addObject("refusal", refused.sentence());
+            page.setStatus(refused.status());
+            return page;
+        }
+    }
+
+    /** @throws RunRefused if the cluster is unknown, or the runbook is not one of its stack */
+    private StartableRunbook runbook(String key, String cluster) {
+        List<StartableRunbook> runbooks = startable.runbooks();
+        buttons.require(cluster, new Remedy(key, null), runbooks);
+        return runbooks.stream()
+                .filter(each -> each.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static ModelAndView page(StartableRunbook runbook, StartForm form) {
+        return new ModelAndView("start", Map.of("runbook", runbook, "form", form));
+    }
+
+    /** Both names are known ones by now, and need no escaping. */
+    private static ModelAndView inTasklist(String key, String cluster) {
+        return new ModelAndView(
+                "redirect:/camunda/app/tasklist/default/#/?processStart=%s&cluster=%s".formatted(key, cluster));
+    }
+}

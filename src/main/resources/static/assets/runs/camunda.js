@@ -1,0 +1,44 @@
+// Joins one of Camunda's applications to our pages: it gets the bar, and our login page instead of its own.
+// Each application's config.js imports this, so the zone is known before a plugin formats a time.
+
+import { fetchBar, showBar } from './bar.js';
+import { urlOf } from './source.js';
+import { loadStyle } from './vendored.js';
+
+// Camunda routes to its own login, and so changes the fragment, before it shows the form.
+const opened = location.hash;
+
+const isLoggedIn = bar => bar.querySelector('.q-who') !== null;
+
+function logIn() {
+  const to = `/${location.href.slice(urlOf('').length).split('#')[0]}${opened}`;
+  location.replace(urlOf(`login?${new URLSearchParams({ to })}`));
+}
+
+// Camunda shows its form when the session ends, and also to a person who may not use the application.
+function logInWhenTheSessionEnds() {
+  let form = null;
+  new MutationObserver(async () => {
+    const shown = document.forms.signinForm;
+    if (shown && shown !== form) {
+      form = shown;
+      if (!isLoggedIn(await fetchBar())) {
+        logIn();
+      }
+    }
+  }).observe(document.body, { childList: true, subtree: true });
+}
+
+try {
+  const bar = await fetchBar();
+  if (isLoggedIn(bar)) {
+    loadStyle('runs/camunda.css');
+    await showBar(bar);
+    logInWhenTheSessionEnds();
+  } else {
+    logIn();
+  }
+} catch (error) {
+  // The application still works, with its own header and login.
+  console.error(error);
+}
