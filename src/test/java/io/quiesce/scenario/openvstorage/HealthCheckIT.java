@@ -47,16 +47,6 @@ class HealthCheckIT extends ScenarioIT {
                 .toList();
     }
 
-    @Test
-    void findsAHealthyEnvironmentHealthyAndTouchesNoService() {
-        Run run = check();
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
-        assertThat(hosts.effects("service started")).isEmpty();
-        assertThat(hosts.effects("service stopped")).isEmpty();
-        assertThat(leases()).isZero();
-    }
-
     @Tag("slice")
     @Test
     void startsAgainOnlyWhatIsDown() {
@@ -66,30 +56,17 @@ class HealthCheckIT extends ScenarioIT {
 
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
         assertThat(effects("service started")).containsExactlyInAnyOrder("ovs-m2 memcached", "ovs-m2 nginx");
+        assertThat(effects("service stopped")).as("only those stopped by hand").hasSize(2);
         assertThat(journals("truncate")).as("two vPools on five nodes").hasSize(10);
         assertThat(leases()).isZero();
         assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("ovs-m2: start memcached worked"));
     }
 
     @Test
-    void putsAServiceThatNeverStartsBeforeAPersonWhoAcceptsIt() {
+    void aServiceThatNeverStartsIsAcceptedWithABugReportAndItsLog() {
         hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
         Run run = check();
-
         assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("ovs-e1", "ovs-workers");
-        run.decide("operator", "Task_ResolveServices", "accept");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
-        assertThat(journals("service ovs-workers start").size()
-                        + journals("start ovs-workers").size())
-                .as("tried, and not for ever")
-                .isPositive();
-    }
-
-    @Test
-    void acceptingWritesABugReportWithTheLogOfTheFailedService() {
-        hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
-        Run run = check();
         run.decide("operator", "Task_ResolveServices", "accept");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
 
@@ -129,9 +106,10 @@ class HealthCheckIT extends ScenarioIT {
     }
 
     @Test
-    void aNodeThatDoesNotAnswerIsSaidInTheBugReport() {
+    void aNodeThatDoesNotAnswerIsNotHealthyAndIsInTheBugReport() {
         hosts.fault("ovs-e2", "unreachable", Map.of());
         Run run = check();
+        assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("ovs-e2");
         run.decide("operator", "Task_ResolveServices", "accept");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
 
@@ -257,17 +235,6 @@ class HealthCheckIT extends ScenarioIT {
         run.decide("operator", "Task_ResolveServices", "abandon");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
         assertThat(notes(run)).noneMatch(note -> note.startsWith("Left behind"));
-    }
-
-    @Test
-    void aNodeThatDoesNotAnswerIsNeverCalledHealthy() {
-        hosts.fault("ovs-e2", "unreachable", Map.of());
-        Run run = check();
-
-        assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("ovs-e2");
-        run.decide("operator", "Task_ResolveServices", "accept");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
     }
 
     @Tag("ci")

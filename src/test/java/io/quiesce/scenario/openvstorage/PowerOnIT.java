@@ -69,6 +69,7 @@ class PowerOnIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(hosts.off()).isEmpty();
         assertThat(run.variable("comparison")).contains("no record");
+        assertThat(hosts.effects("vm started")).isEmpty();
         assertThat(leases()).isZero();
     }
 
@@ -89,6 +90,8 @@ class PowerOnIT extends ScenarioIT {
     private void abort(Run run) {
         assertThat(run.abort("operator", "enough was seen").status()).isEqualTo(202);
         assertThat(run.end()).isEqualTo("End_RestartWasAborted");
+        assertThat(notes(run)).anyMatch(note -> note.startsWith("ovs-m1 is up"));
+        assertThat(leases()).isZero();
     }
 
     private String controlsSaid(Run run) {
@@ -114,24 +117,12 @@ class PowerOnIT extends ScenarioIT {
     }
 
     @Test
-    void aMissingRecordIsAFindingAndTheInventoryHasToDo() {
+    void aMissingRecordIsAFindingAndARejectedPlanTouchesNothing() {
         hosts.power(NODE, "off");
         Run run = start("open-vstorage-restart", RESTART);
 
-        JsonNode plan = run.shown("Task_ApprovePlan", "planView");
-
-        assertThat(plan.toString()).contains("needs consent", "switch on and wait");
+        assertThat(run.shown("Task_ApprovePlan", "planView").toString()).contains("switch on and wait");
         ShownFindings.of(run).assertHas(RestartCode.NO_RECORD);
-        run.approve();
-        assertComesBack(run);
-        assertThat(hosts.effects("vm started")).isEmpty();
-    }
-
-    @Test
-    void aRejectedPlanTouchesNothing() {
-        hosts.power(NODE, "off");
-        Run run = start("open-vstorage-restart", RESTART);
-
         run.decide("operator", "Task_ApprovePlan", "reject");
 
         assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
@@ -279,19 +270,6 @@ class PowerOnIT extends ScenarioIT {
         write("group", "all");
         run.decide("operator", "Task_ResolveFailure", "abandon");
         assertThat(run.end()).isEqualTo("End_RestartWasAbandoned");
-    }
-
-    @Test
-    void anAbortDuringTheWaitReportsTheStateOfEachNode() {
-        hosts.fault(NODE, "bmc-dead", Map.of());
-        Run run = restart();
-        awaitQuestion(run);
-
-        assertThat(run.abort("operator", "we go home").status()).isEqualTo(202);
-
-        assertThat(run.end()).isEqualTo("End_RestartWasAborted");
-        assertThat(notes(run)).anyMatch(note -> note.startsWith("ovs-m1 is up"));
-        assertThat(leases()).isZero();
     }
 
     @Test

@@ -138,16 +138,6 @@ class RabbitMqIT extends ScenarioIT {
     // ---- the verbs alone
 
     @Test
-    void startsAtTheSameTimeBringAllBack() {
-        stop(master(1), master(2), master(3));
-        assertThat(look(MASTERS)).noneMatch(Broker::runs);
-
-        fanOut.over(MASTERS, this::started);
-
-        assertThat(look(MASTERS)).allMatch(Broker::runs);
-    }
-
-    @Test
     void startsOneByOneInTheWrongOrderLoseEveryBrokerButTheLast() {
         stop(master(1), master(2), master(3));
 

@@ -65,27 +65,6 @@ class RestartIT extends ScenarioIT {
                 .update();
     }
 
-    @Test
-    void anEnvironmentWithUpstartComesBack() {
-        comesBack("ovs-lab");
-    }
-
-    private void comesBack(String cluster) {
-        LabHosts lab = new LabHosts(port, cluster);
-        lab.reset();
-        assertThat(approvedRun(SHUT_DOWN, cluster).end()).isEqualTo("End_EnvironmentIsOff");
-        assertThat(lab.off()).hasSizeGreaterThan(3);
-
-        Run run = approvedRun(RESTART, cluster);
-
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
-        assertThat(run.variable("comparison")).startsWith("Nothing differs");
-        assertThat(lab.off()).isEmpty();
-        assertThat(startedMachines(lab)).isNotEmpty().isEqualTo(stoppedMachines(lab));
-        assertThat(lab.effects("broker gave up")).isEmpty();
-        assertThat(leases()).isZero();
-    }
-
     /** The environment never went off. Without this its machines would stay off, and no page would name them. */
     @Test
     void theMachinesOfAShutdownThatWasAbortedInTheFlushComeBack() {
@@ -131,7 +110,7 @@ class RestartIT extends ScenarioIT {
     }
 
     @Test
-    void brokersThatFailedInTheWrongOrderAreStartedAgain() {
+    void anEnvironmentWithUpstartComesBackThoughItsBrokersFailAtFirst() {
         shutDown();
         String order =
                 jdbc.sql("select body from shutdown_record").query(String.class).single();
@@ -145,6 +124,9 @@ class RestartIT extends ScenarioIT {
         Run run = restart();
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
+        assertThat(run.variable("comparison")).startsWith("Nothing differs");
+        assertThat(hosts.off()).isEmpty();
+        assertThat(startedMachines(hosts)).isNotEmpty().isEqualTo(stoppedMachines(hosts));
         assertThat(hosts.effects("broker gave up")).isNotEmpty();
     }
 

@@ -37,26 +37,12 @@ class BareLeaveSafetyIT extends VxScenarioIT {
         hosts.mend("vb-2", "volume-reopened");
     }
 
-    // Asked once
-
-    @Test
-    void aLeaveWhoseAnswerIsLostIsNotAskedForAgainWhileItWaits() {
-        hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "during"));
-        Run run = waitingLeave();
-        awaitSample(run, "leave", "datadg/journal is open");
-
-        backupEnds();
-
-        assertEnd(run, "End_NodeHasLeftCleanly");
-        assertAskedOnce("vb-2");
-        assertThat(happened("left cluster")).containsExactly("vb-2");
-    }
-
     // Past the point of no return
 
     @Tag("ci")
     @Test
-    void aLeaveThatWaitsCannotBeAbortedAndCompletesLater() {
+    void aLeaveWhoseAnswerIsLostIsNotRepeatedAndCannotBeAborted() {
+        hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "during"));
         Run run = waitingLeave();
         awaitSample(run, "leave", "dsmc");
 

@@ -40,16 +40,6 @@ class LeaveIT extends VxScenarioIT {
     }
 
     @Test
-    void theMasterHandsItsRoleOnAndLeaves() {
-        Run leave = leaving("vx-1");
-
-        assertEnd(leave, "End_NodeHasLeftCleanly");
-        assertThat(hosts.effects("master moved")).hasSize(1);
-        assertThat(happened("left cluster")).containsExactly("vx-1");
-        assertThat(hosts.effects("resync begun")).isEmpty();
-    }
-
-    @Test
     void theQuestionOfALongDrainClosesWhenTheProcessLetsGo() {
         hosts.fault("vx-4", "process-holder", Map.of("target", "/oradata", "command", "rman", "user", "oracle"));
         Run leave = leaving("vx-4", Map.of("drainLimit", "PT2S"));

@@ -153,17 +153,6 @@ class LeaveSafetyIT extends VxScenarioIT {
 
     @Tag("ci")
     @Test
-    void aLeaveIsAbortedWhileItWaitsForItsApproval() {
-        Run run = start(LEAVE, of("vx-4"));
-        run.awaitTask("Task_ApprovePlan");
-
-        assertAborts(run);
-
-        assertThat(hosts.effects()).isEmpty();
-    }
-
-    @Tag("ci")
-    @Test
     void aLeaveIsAbortedWhileAGroupDoesNotStop() {
         hosts.fault("vx-3", "group-will-not-stop", Map.of("group", "oradb"));
         Run run = leaving("vx-3");

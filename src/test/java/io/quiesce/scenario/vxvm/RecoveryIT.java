@@ -66,7 +66,7 @@ class RecoveryIT extends VxScenarioIT {
         assertThat(run.end()).isEqualTo("End_AssessmentWasAbandoned");
     }
 
-    @Tag("slice")
+    @Tag("ci")
     @Test
     void theResynchronisationAfterACrashIsWatchedToItsEnd() {
         crashWithSlowResync(200);

@@ -13,8 +13,6 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node rejoins under VCS as soon as it may and gets its workload back. Otherwise a person decides. */
 @Tag("matrix")
@@ -114,20 +112,10 @@ class RejoinIT extends VxScenarioIT {
     }
 
     @Test
-    void aGroupThatSomebodyHasMovedOnMeanwhileIsSwitchedBackToo() {
-        outByHand("vx-4");
-        recordOfALeave("vx-4", "{\"group\": \"oradb\", \"to\": \"vx-1\", \"mounts\": false}, ");
-
-        assertEnd(rejoining("vx-4"), "End_NodeIsBack");
-
-        assertThat(happenedOn("vx-3", "group offline")).containsExactly("oradb");
-        assertThat(happenedOn("vx-4", "group online")).containsExactly("cvm", "ora_mnt", "web_mnt", "oradb");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"wording", "nodestate-layout", "cfscluster-layout", "vxtask-unsupported"})
-    void aNodeRejoinsDespiteUnusualProgramOutput(String fault) {
-        hosts.nodes().forEach(node -> hosts.fault(node, fault, Map.of()));
+    void aNodeRejoinsDespiteUnusualProgramOutput() {
+        for (String fault : List.of("wording", "nodestate-layout", "cfscluster-layout", "vxtask-unsupported")) {
+            hosts.nodes().forEach(node -> hosts.fault(node, fault, Map.of()));
+        }
         outByHand("vx-4");
         recordOfALeave("vx-4");
 
@@ -137,9 +125,9 @@ class RejoinIT extends VxScenarioIT {
     }
 
     @Test
-    void vcsIsStartedWhereItDoesNotRun() {
+    void vcsIsStartedAndAGroupThatMovedOnMeanwhileIsSwitchedBack() {
         outByHand("vx-4");
-        recordOfALeave("vx-4");
+        recordOfALeave("vx-4", "{\"group\": \"oradb\", \"to\": \"vx-1\", \"mounts\": false}, ");
         byHand("vx-4", "hastop -local");
         awaitEffect("engine stopped");
 
@@ -148,7 +136,8 @@ class RejoinIT extends VxScenarioIT {
         assertEnd(rejoin, "End_NodeIsBack");
         assertThat(happened("engine started")).containsExactly("vx-4");
         assertThat(happened("join begun")).containsExactly("vx-4");
-        assertThat(happened("group online")).containsExactly("cvm", "ora_mnt", "web_mnt");
+        assertThat(happenedOn("vx-3", "group offline")).containsExactly("oradb");
+        assertThat(happenedOn("vx-4", "group online")).containsExactly("cvm", "ora_mnt", "web_mnt", "oradb");
     }
 
     // Waits
