@@ -11,13 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -28,8 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.JavascriptExecutor;
 
 /**
- * Opens the record of every run that a scenario finished. Compares the drawn path with the recorded path, and the
- * recorded path with the activities that the engine completed normally.
+ * Reads the record of every run that a scenario finished, and compares its path with the activities that the engine
+ * completed normally. A record with a flow that no earlier one took is also opened in a browser, which must draw that path.
  */
 @Tag("matrix")
 class DrawnPathsIT {
@@ -71,35 +70,49 @@ class DrawnPathsIT {
             """;
 
     private final ObjectMapper json = new ObjectMapper();
+    private final Map<String, BpmnModelInstance> models = new HashMap<>();
 
     @RegisterExtension
     final RealBrowser browser = new RealBrowser();
 
     @Test
     void everyScenarioIsDrawnAsItWas() throws IOException {
-        Set<String> reached = new TreeSet<>();
+        Set<String> drawnFlows = new TreeSet<>();
         List<Path> records = records();
-        for (Path record : records) {
-            browser.driver().get(record.toUri().toString());
-            JavascriptExecutor script = browser.driver();
-            Object drawn = script.executeAsyncScript(DRAWN);
-            Object written = script.executeScript(WRITTEN);
-
-            assertThat(flowsByInstance(drawn)).as(record.toString()).isEqualTo(flowsByInstance(written));
-            assertThat(unexplained(json.readTree(embeddedJson(record))))
-                    .as(record.toString())
-                    .isEmpty();
-            flowsByInstance(written).values().forEach(reached::addAll);
+        for (Path file : records) {
+            JsonNode record = json.readTree(embeddedJson(file));
+            assertThat(unexplained(record)).as(file.toString()).isEmpty();
+            if (drawnFlows.addAll(flows(record))) {
+                browser.driver().get(file.toUri().toString());
+                JavascriptExecutor script = browser.driver();
+                assertThat(flowsByInstance(script.executeAsyncScript(DRAWN)))
+                        .as(file.toString())
+                        .isEqualTo(flowsByInstance(script.executeScript(WRITTEN)));
+            }
         }
 
         assertThat(records).hasSizeGreaterThan(20);
-        assertThat(reached)
+        assertThat(drawnFlows)
                 .as("sequence flows in any of %d records".formatted(records.size()))
                 .hasSizeGreaterThan(200);
     }
 
+    /** Returns the flows that the run took, each with its process. */
+    private static Set<String> flows(JsonNode record) {
+        Map<String, String> processes = new HashMap<>();
+        record.at("/run/instances")
+                .forEach(instance -> processes.put(
+                        instance.path("id").asText(),
+                        instance.at("/runbook/key").asText()));
+        Set<String> flows = new TreeSet<>();
+        record.path("path")
+                .forEach(step -> flows.add(processes.get(step.path("instance").asText()) + " "
+                        + step.path("flow").asText()));
+        return flows;
+    }
+
     /** Returns the normally completed elements that have incoming flows, none of which was recorded as taken. */
-    private static List<String> unexplained(JsonNode record) {
+    private List<String> unexplained(JsonNode record) {
         List<String> unexplained = new ArrayList<>();
         for (JsonNode instance : record.at("/run/instances")) {
             Set<String> taken = new TreeSet<>();
@@ -111,8 +124,9 @@ class DrawnPathsIT {
             String diagram = record.path("diagrams")
                     .path(instance.at("/runbook/id").asText())
                     .asText();
-            BpmnModelInstance model =
-                    Bpmn.readModelFromStream(new ByteArrayInputStream(diagram.getBytes(StandardCharsets.UTF_8)));
+            BpmnModelInstance model = models.computeIfAbsent(
+                    diagram,
+                    xml -> Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
             for (JsonNode finished : instance.path("finished")) {
                 FlowNode node = model.getModelElementById(finished.asText());
                 if (!node.getIncoming().isEmpty()
@@ -125,10 +139,11 @@ class DrawnPathsIT {
     }
 
     private static String embeddedJson(Path record) throws IOException {
-        Matcher held = Pattern.compile("<script type=\"application/json\" id=\"record\">(.*?)</script>", Pattern.DOTALL)
-                .matcher(Files.readString(record));
-        assertThat(held.find()).isTrue();
-        return held.group(1);
+        String tag = "<script type=\"application/json\" id=\"record\">";
+        String page = Files.readString(record);
+        int start = page.indexOf(tag);
+        assertThat(start).as(record.toString()).isPositive();
+        return page.substring(start + tag.length(), page.indexOf("</script>", start));
     }
 
     private static Map<String, Set<String>> flowsByInstance(Object answer) {

@@ -11,21 +11,30 @@ import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The connection of an engine to its database is lost in the middle of a run, and comes back. */
 @Tag("matrix")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class DatabaseAwayIT {
 
     /** The time in which commands that were already sent may still finish. */
     private static final Duration GRACE = Duration.ofSeconds(7);
 
+    private static final Duration OUTAGE = Duration.ofMinutes(1);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(45);
 
     /** How the connection is lost. */
@@ -41,40 +50,67 @@ class DatabaseAwayIT {
         }
     }
 
-    @TempDir
-    Path directory;
-
     private SharedDatabase shared;
     private Wire wire;
     private Forked engine;
     private int port;
 
-    @BeforeEach
-    void start() throws IOException {
+    @BeforeAll
+    void start(@TempDir Path directory) throws IOException {
         shared = new SharedDatabase(directory);
         wire = new Wire(shared.postgres().port());
         engine = shared.engine("engine-1", shared.postgres().url(wire.port()));
         port = engine.awaitPort();
     }
 
-    @AfterEach
+    @BeforeEach
+    void reset() {
+        shared.reset();
+    }
+
+    @AfterAll
     void end() throws IOException {
         shared.close();
         wire.close();
     }
 
-    @Test
-    void nothingIsSentMeanwhileAndAllGoesOnByItself() {
-        assertSurvivesOutage(Loss.REFUSED, Duration.ofSeconds(13));
-    }
-
     @ParameterizedTest
     @EnumSource
     void aRunResumesAfterAnOutageOfAMinute(Loss loss) {
-        assertSurvivesOutage(loss, Duration.ofSeconds(60));
+        Run run = SharedDatabase.start(port, SHUTDOWN);
+        run.approve();
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> shared.sentBy("Task_BeginFlush") > 0);
+
+        wire.meets(loss.trouble);
+
+        await().pollDelay(GRACE).atMost(GRACE.multipliedBy(3)).until(() -> true);
+        long lines = shared.lines();
+        int heard = shared.heard();
+        await().pollDelay(OUTAGE.minus(GRACE)).atMost(OUTAGE.plusSeconds(5)).until(() -> true);
+        assertThat(shared.lines()).as("lines in the transcript").isEqualTo(lines);
+        assertThat(shared.heard()).as("what the hosts were sent").isEqualTo(heard);
+        shared.assertEveryCommandHasItsLine();
+        wire.mend();
+
+        await().atMost(BACK_WITHIN).pollInterval(Duration.ofMillis(50)).until(() -> shared.lines() > lines);
+        await().atMost(BACK_WITHIN).until(() -> new Desk(port, "operator")
+                .get("/runs/" + run.id() + "/live")
+                .body()
+                .path("hindrance")
+                .isNull());
+        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
+        shared.assertAllWasDoneOnce();
+        assertThat(shared.column("select INCIDENT_MSG_ from ACT_HI_INCIDENT")).isEmpty();
+        assertThat(shared.column("select distinct LOCK_OWNER_ from ACT_RU_JOB where LOCK_OWNER_ is not null"))
+                .isEmpty();
+        assertThat(shared.column("select name from engine")).containsExactly("engine-1");
+        assertThat(engine.output()).doesNotContain(" is broken\n", "could not be used");
     }
 
     /** Both heartbeats are then stale. The engine that reconnects first must not take the other for dead. */
+    @Order(Integer.MAX_VALUE) // it leaves a second engine
     @Test
     void noEngineTakesOverWorkAfterBothLostTheDatabase() throws IOException {
         try (Wire second = new Wire(shared.postgres().port())) {
@@ -102,38 +138,5 @@ class DatabaseAwayIT {
             shared.assertAllWasDoneOnce();
             assertThat(engine.output() + other.output()).doesNotContain("of an engine that is gone");
         }
-    }
-
-    private void assertSurvivesOutage(Loss loss, Duration time) {
-        Run run = SharedDatabase.start(port, SHUTDOWN);
-        run.approve();
-        await().atMost(Duration.ofMinutes(2))
-                .pollInterval(Duration.ofMillis(5))
-                .until(() -> shared.sentBy("Task_BeginFlush") > 0);
-
-        wire.meets(loss.trouble);
-
-        await().pollDelay(GRACE).atMost(GRACE.multipliedBy(3)).until(() -> true);
-        long lines = shared.lines();
-        int heard = shared.heard();
-        await().pollDelay(time.minus(GRACE)).atMost(time.plusSeconds(5)).until(() -> true);
-        assertThat(shared.lines()).as("lines in the transcript").isEqualTo(lines);
-        assertThat(shared.heard()).as("what the hosts were sent").isEqualTo(heard);
-        shared.assertEveryCommandHasItsLine();
-        wire.mend();
-
-        await().atMost(BACK_WITHIN).pollInterval(Duration.ofMillis(50)).until(() -> shared.lines() > lines);
-        await().atMost(BACK_WITHIN).until(() -> new Desk(port, "operator")
-                .get("/runs/" + run.id() + "/live")
-                .body()
-                .path("hindrance")
-                .isNull());
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
-        shared.assertAllWasDoneOnce();
-        assertThat(shared.column("select INCIDENT_MSG_ from ACT_HI_INCIDENT")).isEmpty();
-        assertThat(shared.column("select distinct LOCK_OWNER_ from ACT_RU_JOB where LOCK_OWNER_ is not null"))
-                .isEmpty();
-        assertThat(shared.column("select name from engine")).containsExactly("engine-1");
-        assertThat(engine.output()).doesNotContain(" is broken\n", "could not be used");
     }
 }

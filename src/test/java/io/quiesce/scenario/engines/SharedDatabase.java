@@ -50,6 +50,13 @@ public final class SharedDatabase implements AutoCloseable {
         return hosts;
     }
 
+    /** Makes the hosts and the tables that tests read as new, so that the next test can use the same engines. */
+    void reset() {
+        hosts.reset();
+        jdbc.sql("truncate work, command, seen_node, ACT_HI_JOB_LOG, ACT_HI_ACTINST cascade")
+                .update();
+    }
+
     Forked engine(String name) {
         return engine(name, postgres.url());
     }

@@ -13,37 +13,52 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two engines, each a process, on one PostgreSQL: whatever happens to one of them, each run is done once. */
 @Tag("matrix")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 class TwoEnginesIT {
 
     private static final Duration TAKEN_OVER_WITHIN = Promised.withinSeconds(15);
     private static final Duration TIMER_WITHIN = Duration.ofSeconds(2);
 
-    @TempDir
-    Path directory;
-
+    private final Map<String, Forked> engines = new HashMap<>();
     private SharedDatabase shared;
-    private Map<String, Forked> engines;
     private int east;
     private int west;
 
-    @BeforeEach
-    void startBothAtTheSameTimeOnAnEmptyDatabase() {
+    @BeforeAll
+    void startTheLabAndAnEmptyDatabase(@TempDir Path directory) {
         shared = new SharedDatabase(directory);
-        engines = Map.of("east", shared.engine("east"), "west", shared.engine("west"));
+    }
+
+    /** The first time, both start at the same moment. */
+    @BeforeEach
+    void startTheEnginesThatDoNotRun() {
+        shared.reset();
+        for (String name : List.of("east", "west")) {
+            engines.compute(name, (key, engine) -> engine != null && engine.isAlive() ? engine : shared.engine(name));
+        }
         east = engines.get("east").awaitPort();
         west = engines.get("west").awaitPort();
     }
 
-    @AfterEach
+    @AfterAll
     void end() {
         shared.close();
     }
@@ -210,6 +225,8 @@ class TwoEnginesIT {
                 .isEmpty();
     }
 
+    /** Last, since it leaves the name taken. */
+    @Order(Integer.MAX_VALUE)
     @Test
     void anEngineThatWasReplacedWhileItWasCutOffEnds() {
         shared.jdbc()
