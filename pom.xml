@@ -23,6 +23,8 @@
     <excluded.tests>crash,matrix &amp; !slice</excluded.tests>
     <included.tests/>
     <all.tests>false</all.tests>
+    <!-- more than two cores need, because much of the time is spent waiting for hosts and browsers -->
+    <it.forks>3</it.forks>
     <analysis.skip>false</analysis.skip>
     <!-- only the checks that can fail the build; -Danalysis.checks= adds Error Prone's warnings -->
     <analysis.checks>-XepDisableAllWarnings</analysis.checks>
@@ -487,8 +489,7 @@
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <groups>${included.tests}</groups>
           <excludedGroups>${excluded.tests}</excludedGroups>
-          <!-- one more than two cores need, because much of the time is spent waiting for hosts and browsers -->
-          <forkCount>3</forkCount>
+          <forkCount>${it.forks}</forkCount>
           <!-- the long scenarios come before the last short classes, so that the forks end together -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
@@ -569,6 +570,7 @@
       <properties>
         <excluded.tests>crash</excluded.tests>
         <all.tests>true</all.tests>
+        <it.forks>4</it.forks>
       </properties>
     </profile>
     <!-- of the matrix, what is refused and what is aborted; with nothing that mvn verify runs -->
@@ -691,6 +693,7 @@
     <profile>
       <id>crash</id>
       <properties>
+        <included.tests>crash</included.tests>
         <excluded.tests/>
       </properties>
       <build>
@@ -707,7 +710,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <includes>
-                <include>**/CrashMatrixIT.java</include>
+                <include>**/scenario/crash/*IT.java</include>
               </includes>
               <forkCount>1</forkCount>
             </configuration>

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,8 @@ class RestAccessIT extends WithDecideRunbook {
     }
 
     /** The engine's own lock would refuse the right password after the first wrong one. */
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void nobodyLocksAnotherPersonOut() {
         newcomer("guessed", "right-password");
@@ -63,6 +66,8 @@ class RestAccessIT extends WithDecideRunbook {
         assertStatus(200, Browser.basic(port, "guessed", "right-password").get(REST + "/task"));
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void aFullQueueIsNotReportedAsAWrongPassword() {
         newcomer("besieged", "right-password");

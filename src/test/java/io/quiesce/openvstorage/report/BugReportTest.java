@@ -183,7 +183,8 @@ class BugReportTest {
             hosts.add(new BugReportHost(
                     node, "extra", "files", "upstart", installed(Map.of("package-" + i % 60, "2.6." + i))));
             problems.add(Problem.fault(node, Subject.of("ovs-workers"), "down: " + "x".repeat(2_000), "running"));
-            commands.add(new BugReportCommand(NOON, node, "y".repeat(9_000), "exit code 1", "z".repeat(90_000)));
+            String output = "z".repeat(i < 10 ? 90_000 : 2_000);
+            commands.add(new BugReportCommand(NOON, node, "y".repeat(i < 10 ? 9_000 : 500), "exit code 1", output));
             logs.put("logs/" + node + "/upstart/ovs-workers.log", "text");
         }
         BugReport report = new BugReport("t", "s", "o", hosts, problems, List.of(), commands, logs, logs);

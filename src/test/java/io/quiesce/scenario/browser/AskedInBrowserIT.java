@@ -14,6 +14,7 @@ import org.camunda.bpm.engine.identity.User;
 import org.camunda.spin.plugin.variable.SpinValues;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
@@ -24,6 +25,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The question of a run is read, answered, withdrawn and taken over in a real browser. */
 @InEngine
+@Tag("matrix")
+@Tag("ci")
 class AskedInBrowserIT {
 
     private static final String PASSWORD = "lab";

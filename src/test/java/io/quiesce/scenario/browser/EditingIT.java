@@ -19,9 +19,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows {@code docs/tutorials/first-runbook.md}. Edits, field values and expected answers come from there. */
+@Tag("matrix")
+@Tag("ci")
 class EditingIT extends DrawnScenarioIT {
 
     private final Story story = Story.read();

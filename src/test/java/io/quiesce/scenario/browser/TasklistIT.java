@@ -17,6 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 
 /** An operator stops a server with nothing but a browser, and an auditor watches in another. */
+@Tag("matrix")
+@Tag("ci")
 class TasklistIT extends ScenarioIT {
 
     private static final String FROZEN = "frozen-flush";
@@ -114,8 +116,6 @@ class TasklistIT extends ScenarioIT {
         assertThat(leases()).isZero();
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @Test
     void aQuestionIsAnsweredByOneClickAndLeadsToItsRun() {
         Run run = start(SHUTDOWN);
@@ -128,8 +128,6 @@ class TasklistIT extends ScenarioIT {
         assertThat(run.end()).isEqualTo("End_EnvironmentIsOff");
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @Test
     void tasklistSaysThatALateAnswerDoesNotCount() {
         Run run = start(SHUTDOWN);

@@ -65,6 +65,7 @@ class AbortCrashIT {
         isEndedByTheNextEngine(Door.COCKPIT);
     }
 
+    @Tag("crash")
     @ParameterizedTest
     @EnumSource(
             names = {"COCKPIT"},

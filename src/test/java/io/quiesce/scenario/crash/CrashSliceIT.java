@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A slice of {@link CrashMatrixIT}: in one runbook, the engine is killed when a host has answered an act. */
+@Tag("matrix")
 class CrashSliceIT {
 
     private static final String RUNBOOK = "open-vstorage-stop-server/";
@@ -35,6 +36,7 @@ class CrashSliceIT {
         }
     }
 
+    @Tag("ci")
     @Test
     void anEngineThatIsKilledWhenAServerGoesOffPowersItOffOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, Set.of(POWERING_OFF), false);
@@ -45,7 +47,6 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
-    @Tag("matrix")
     @Test
     void anEngineThatIsKilledAtEachActOfARunDoesEachOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, ACTING, false);
@@ -56,7 +57,6 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
-    @Tag("matrix")
     @Test
     void anEngineThatIsKilledAtTheChangesOfCephAndPlainHostsMakesEachOnce() {
         Set<String> changing = Set.of(
@@ -77,14 +77,14 @@ class CrashSliceIT {
     }
 
     /** Proves that the check can fail. After the kill, a machine that ignores requests looks as if never asked. */
-    @Tag("matrix")
+    @Tag("crash")
     @Test
     void withoutTheGuardOfLaunchesAnActIsDoneTwiceAndThatIsSeen() {
         assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), true).effects())
                 .containsEntry("ovs-e1: vm shutdown asked web01", 2L);
     }
 
-    @Tag("matrix")
+    @Tag("crash")
     @Test
     void withTheGuardTheSameActIsDoneOnce() {
         assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), false).effects())

@@ -88,6 +88,7 @@ class ResumeIT {
     }
 
     /** Proves that the check can fail. Without the take-back, the job waits ten minutes for its lock to expire. */
+    @Tag("crash")
     @Test
     void withoutTheTakeBackTheRunStandsStill() {
         killedInTheStep();

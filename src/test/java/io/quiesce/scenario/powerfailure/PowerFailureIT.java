@@ -56,6 +56,8 @@ class PowerFailureIT extends PowerScenarioIT {
         run.abort("operator", "the power is back");
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void aRepeatedReportNeverOverrulesAPerson() {
         Run aborted = reportPowerFailure(() -> {});
@@ -206,6 +208,8 @@ class PowerFailureIT extends PowerScenarioIT {
         assertThat(alarms(run.id())).hasSize(2);
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void aPlanThatWaitsIsRejectedWhenThePowerIsBack() {
         Run run = reportPowerFailure(() -> {});
@@ -219,6 +223,8 @@ class PowerFailureIT extends PowerScenarioIT {
         assertThat(ups().delete(REPORT).body()).as("nothing is on").isEmpty();
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void aPlanThatComesTooLateIsForPeople() {
         approveInAdvance();
@@ -229,6 +235,8 @@ class PowerFailureIT extends PowerScenarioIT {
                 .contains("Nobody has reported since ");
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     void whoIsNoApproverAnyMoreHasApprovedNothing() {
         approveInAdvance();
