@@ -98,12 +98,13 @@ final class LabInventoryFiles {
         if (!applications.isEmpty()) {
             yaml.append("      applications:\n");
             for (JsonNode application : applications) {
-                yaml.append("        - { name: %s, running: %s, halt: %s, start: %s }\n"
+                yaml.append("        - { name: %s, running: %s, halt: %s, start: %s%s }\n"
                         .formatted(
                                 application.path("name").asText(),
                                 quoted(line(application, "running", "status")),
                                 quoted(line(application, "halt", "stop")),
-                                quoted(line(application, "start", "start"))));
+                                quoted(line(application, "start", "start")),
+                                application.has("mayRunOn") ? ", nodes: " + application.get("mayRunOn") : ""));
             }
         }
     }

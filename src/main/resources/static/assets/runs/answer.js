@@ -1,23 +1,104 @@
-// Fills the top of the run page: the state of the run, what to do, and the last known state of each node.
+// Fills the top of the run page: the state of the storage, how the run ended, what to do, what is still in effect, and
+// the nodes.
 
-import { byId, setText, show } from './elements.js';
+import { byId, element, fillIfChanged, setText, show, showText } from './elements.js';
 import { countsByPresence, showNodes } from './nodes.js';
+import { statusSign } from './signs.js';
+import { urlOf } from './source.js';
+import { start } from './starting.js';
+import { age, counted, listed, shortTime } from './words.js';
+
+const MAX_NAMED_NODES = 8;
+const MAX_FURTHER_PROBLEMS = 3;
 
 const title = document.title;
+const { mayStart, mayCheck } = byId('run').dataset;
 
-export function showAnswer({ answer, nodes, ahead }) {
+// checkNow: asks for a new state of the cluster
+// planFacts: the paragraphs about the plan of a plan-only run
+export function showAnswer(live, { checkNow, planFacts }) {
+  const { answer, cluster, nodes, ahead, run, plan } = live;
   setText(byId('word'), answer.word);
-  setText(byId('state'), answer.sentence);
-  setText(byId('todo'), answer.todo);
+  setText(byId('state'), answer.headline);
+  showText(byId('todo'), answer.todo);
+  showText(byId('span'), run.ended ? `, ${shortTime(run.started)} to ${shortTime(run.ended)}` : ` at ${shortTime(run.started)}`);
   byId('answer').className = `q-answer q-tone-${answer.tone}`;
-  document.title = answer.tone === 'waits' ? `(?) ${title}` : title;
-  const next = byId('next');
-  if (next) {
-    show(next, answer.next !== null);
-    setText(next.children[0], answer.next?.name ?? '');
-    setText(next.children[1], answer.next?.purpose ?? '');
-  }
-  show(byId('nodes-section'), nodes.length > 0);
+  document.title = live.tasks.length > 0 ? `(?) ${title}` : title;
+  fillIfChanged(byId('why'), [answer, cluster, plan, run.ended], () => planFacts ?? why(live, checkNow));
+  fillIfChanged(byId('cautions'), cluster.cautions, () => cluster.cautions.filter(isOpen)
+    .map(({ text }) => element('p', { class: 'q-caution' }, statusSign('warning', true), element('strong', { text }))));
+  fillIfChanged(byId('next'), cluster.button, () => (cluster.button ? [mainButton(cluster.button)] : []));
+  fillIfChanged(byId('others'), [cluster.button, cluster.others, cluster.heldBy], () => besideButton(cluster));
+  showEffects(live);
+  show(byId('nodes-section'), nodes.length > 0 && !plan);
   setText(byId('node-count'), countsByPresence(nodes));
-  showNodes(byId('nodes'), nodes, ahead);
+  showNodes(byId('nodes'), nodes, cluster.leads ? cluster.state : null, ahead);
+}
+
+const isOpen = caution => caution.kind === 'WARNING' && !caution.clearedAt;
+
+// The lines below the headline of an ended run.
+function why({ run, answer, cluster }, checkNow) {
+  if (!run.ended) {
+    return [];
+  }
+  const { state, leads, afterRun, cautions } = cluster;
+  const further = leads ? state.problems.slice(1, 1 + MAX_FURTHER_PROBLEMS).map(problem => `${problem.sentence} `) : [];
+  const now = state && !leads ? [element('strong', { text: 'Now: ' }), `${state.headline} `] : further;
+  const ending = `${run.node ? `${run.node}: ` : ''}${run.ending} at ${shortTime(run.ended)}. `;
+  const isLeftHalfDone = leads && answer.tone === 'bad' && state.problems.length > 0;
+  return [
+    afterRun && element('p', {}, element('strong', { text: 'Right after it: ' }), afterRun),
+    element('p', {}, ...now, stateAge(run, cluster, checkNow)),
+    leads && element('p', { id: 'ending' }, ending, isLeftHalfDone ? element('strong', { text: 'Nothing was rolled back.' }) : null),
+    ...cautions.filter(caution => caution.kind === 'ALL_CLEAR').map(({ text }) => element('p', {}, statusSign('ok'), text)),
+  ].filter(Boolean);
+}
+
+function stateAge(run, { state, checking, heldBy }, checkNow) {
+  const line = (...parts) => element('span', { class: state ? 'q-small' : null }, ...parts);
+  if (!checkNow) {
+    return state && line(`Checked at ${shortTime(state.checkedAt)}, right after the run.`);
+  }
+  const checked = state ? ['Checked ', age(state.checkedAt), '. '] : [];
+  if (checking) {
+    return line(...checked, `Checking the state of ${run.cluster}\u2026`);
+  }
+  const control = mayCheck && !heldBy
+    ? element('button', { type: 'button', class: 'q-link', id: 'check-now', text: 'Check now', onclick: checkNow })
+    : null;
+  return line(...(control && !state ? [`${run.cluster} has not been checked since. `] : checked), control);
+}
+
+function mainButton(button) {
+  return mayStart
+    ? element('button', { type: 'button', class: 'q-button q-button-next', text: `${button.label}\u2026`, onclick: () => start(button) })
+    : element('p', {}, 'Ask an operator: ', element('strong', { text: `${button.label}.` }));
+}
+
+function besideButton({ button, others, heldBy }) {
+  const other = each => element('p', { class: 'q-small' }, button ? 'Or: ' : null,
+    element('button', { type: 'button', class: 'q-link', text: `${each.label}\u2026`, title: each.purpose, onclick: () => start(each) }));
+  return [
+    button?.purpose && element('p', { class: 'q-small', text: button.purpose }),
+    ...(mayStart ? others.map(other) : []),
+    heldBy && element('p', {}, element('a', { href: urlOf(`runs/${encodeURIComponent(heldBy)}`), text: 'Open that run' })),
+  ].filter(Boolean);
+}
+
+function showEffects({ cluster: { state, leads }, kept }) {
+  const problems = leads ? state.problems : [];
+  show(byId('effects-section'), problems.length > 0);
+  setText(byId('effect-count'),
+    `${counted(problems.length, 'finding', 'findings')}. ${kept ? '' : 'The cluster lock is released.'}`);
+  const cell = (label, text) => element('td', { 'data-label': label, text });
+  const row = ({ status, sentence, nodes, since, advice }) => element('tr', {},
+    element('th', { scope: 'row' }, statusSign(status.toLowerCase(), true), sentence.replace(/\.$/, '')),
+    cell('Where', nodes.length > 0 ? listed(nodes, MAX_NAMED_NODES, ', ') : 'whole cluster'),
+    cell('Seen since', shortTime(since)), cell('Remedy', advice));
+  fillIfChanged(byId('effects'), [problems, state?.passed], () => (problems.length === 0 ? [] : [
+    ...problems.map(row),
+    state.passed.length > 0 && element('tr', {},
+      element('td', { colspan: 4, class: 'q-quiet' }, statusSign('ok', true), state.passed.join(' '))),
+  ].filter(Boolean)));
 }

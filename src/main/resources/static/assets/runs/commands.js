@@ -9,6 +9,11 @@ import { bytes, clock, duration, moment } from './words.js';
 const MAX_PORTION = 200;
 const PROBE = /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/;
 
+const POWER_REQUESTS = {
+  'power state': 'Ask the BMC for the power state', 'power uuid': 'Ask the BMC which host it controls',
+  'power on': 'Power on through the BMC', 'power force-off': 'Cut the power through the BMC',
+};
+
 export class CommandList {
 
   list = element('div', { class: 'q-commands' });
@@ -30,15 +35,20 @@ export class CommandList {
     commands.forEach(command => this.known.set(command.no, command));
     const all = [...this.known.values()].sort((one, other) => other.no - one.no);
     this.empty.hidden = all.length > 0;
-    syncChildren(this.list, all, command => command.no, () => element('details'), (details, command) => {
-      const signature = `${command.outcome} ${command.ended} ${this.runEndedAt}`;
-      if (details.dataset.signature !== signature) {
-        details.dataset.signature = signature;
-        details.className = `q-command q-${tone(command)} q-kind-${command.kind}`;
-        details.dataset.no = command.no;
-        details.replaceChildren(this.summary(command), this.body(command, details.querySelector('.q-more')));
-      }
-    });
+    syncChildren(this.list, withRepeatsFolded(all), ([command]) => command.no, () => element('details'),
+      (details, [command, ...earlier]) => this.fill(details, command, earlier));
+  }
+
+  fill(details, command, earlier = []) {
+    const signature = `${command.outcome} ${command.ended} ${this.runEndedAt} ${earlier.length}`;
+    if (details.dataset.signature !== signature) {
+      details.dataset.signature = signature;
+      details.className = `q-command q-${tone(command)} ${command.change ? 'q-change' : 'q-read'}`;
+      details.dataset.no = command.no;
+      details.replaceChildren(this.summary(command, earlier.length + 1), this.body(command, details.querySelector('.q-more')),
+        ...earlier.map(each => this.fill(element('details'), each)));
+    }
+    return details;
   }
 
   replace(commands, count = null) {
@@ -92,21 +102,22 @@ export class CommandList {
     return duration(command.millis ?? Math.max(0, (this.runEndedAt ?? this.source.now()) - new Date(command.sent)));
   }
 
-  summary(command) {
+  summary(command, times) {
     const cell = (className, text, title) => element('span', { class: className, text, title });
     return element('summary', {},
       cell('q-at', clock(command.sent), moment(command.sent)),
       cell('q-node', command.node),
-      cell('q-step', command.stepName),
-      cell('q-line', inOneRow(command.line)),
+      cell('q-kind', kindOf(command)),
+      element('span', { class: 'q-what' },
+        cell('q-step', inWords(command) + (times > 1 ? `, ${times} times` : '')), ' ', cell('q-line', inOneRow(command.line))),
       cell('q-result', this.runEndedAt && !command.outcome ? 'no end known' : result(command)),
       cell('q-took', this.elapsedText(command)));
   }
 
   // Reuses existingInput, because the reader may have unfolded it.
   body(command, existingInput) {
-    const { stepName, kind, no, person, sent } = command;
-    const origin = `${stepName} · ${kind} · no. ${no} · for ${person} · sent ${moment(sent)}`;
+    const { stepName, no, person, sent } = command;
+    const origin = `${stepName} · no. ${no} · for ${person} · sent ${moment(sent)}`;
     const printedNothing = command.ended && !command.out && !command.err;
     return element('div', { class: 'q-inside' },
       element('p', { class: 'q-quiet', text: origin }),
@@ -139,6 +150,27 @@ export class CommandList {
       element('pre', { class: `q-${stream}`, tabindex: '0', 'aria-label': title, text: output.text }),
     ];
   }
+}
+
+export const kindOf = command => (command.change ? 'Change' : 'Read-only');
+
+export function inWords({ kind, line, sentence, stepName }) {
+  if (kind === 'last_act') {
+    return 'Shut the node down';
+  }
+  return (kind === 'power' && POWER_REQUESTS[line]) || sentence || stepName;
+}
+
+// A change is sent again until it is over, and each poll has a record. Returns groups of commands, the newest first.
+// Polls that ended in another way stay apart.
+function withRepeatsFolded(newestFirst) {
+  const groups = new Map();
+  for (const command of newestFirst) {
+    const { change, no, node, step, line, input, outcome, exit } = command;
+    const key = change ? JSON.stringify([node, step, line, input?.sha256, outcome, exit]) : no;
+    groups.set(key, [...groups.get(key) ?? [], command]);
+  }
+  return [...groups.values()];
 }
 
 // Shortens a script to one row: its probes if it has any, else its first line apart from the PATH setting.

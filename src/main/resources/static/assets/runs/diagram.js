@@ -2,7 +2,7 @@
 // call activity opens the called process.
 
 import { element, syncChildren, setText } from './elements.js';
-import { leftOutIn } from './remarks.js';
+import { callChain, leftOutIn } from './remarks.js';
 import { loadDiagramViewer } from './vendored.js';
 
 // Room for labels and badges around a diagram, in its own units.
@@ -21,7 +21,7 @@ export class RunDiagram {
     this.only = only;
     this.chosenId = only;
     this.number = ++diagramCount;
-    this.tabs = element('div', { class: 'q-tabs', role: 'tablist', 'aria-label': 'Processes of this run' });
+    this.tabs = element('div', { class: 'q-tabs', role: 'tablist', 'aria-label': 'The runbook and its phases' });
     this.tabs.addEventListener('keydown', event => this.switchTabByKey(event));
     this.canvas = element('div', { class: 'q-canvas', role: 'tabpanel', id: `q-panel-${this.number}` });
     this.summary = element('p', { class: 'q-where', 'aria-live': 'polite' });
@@ -114,10 +114,10 @@ export class RunDiagram {
     this.tabs.scrollLeft += Math.max(0, one.right - all.right) - Math.max(0, all.left - one.left);
   }
 
-  // The instance that the reader chose, else the last one still running, else the root.
+  // The instance that the reader chose, else one that is stuck, else the root.
   currentInstance() {
     const chosen = this.instances.find(each => each.id === this.chosenId);
-    return chosen ?? this.instances.findLast(each => !each.ended) ?? this.instances[0];
+    return chosen ?? this.instances.findLast(each => each.incidents.length > 0) ?? this.instances[0];
   }
 
   async draw(instance) {
@@ -149,7 +149,7 @@ export class RunDiagram {
     const viewer = new BpmnJS({
       container: this.canvas,
       bpmnRenderer: {
-        defaultFillColor: 'var(--q-shape)', defaultStrokeColor: 'var(--q-ink)', defaultLabelColor: 'var(--q-ink)',
+        defaultFillColor: 'var(--q-shape)', defaultStrokeColor: 'var(--q-quiet)', defaultLabelColor: 'var(--q-ink)',
       },
       // The wheel scrolls the page; the buttons zoom.
       zoomScroll: { enabled: false },
@@ -165,9 +165,12 @@ export class RunDiagram {
   mark(instance) {
     const canvas = this.viewer.get('canvas');
     const incidents = new Map(instance.incidents.map(incident => [incident.activity, incident]));
-    const waiting = new Set(this.live.tasks.filter(task => task.instance === instance.id).map(task => task.activity));
+    const waiting = new Set(this.live.tasks.flatMap(task => callChain(task.activity, task.instance, this.live.instances))
+      .filter(place => place.instance === instance.id).map(place => place.activity));
     const leftOut = leftOutIn(instance.id, this.live);
-    const markers = this.markers(instance, incidents, leftOut);
+    const stopped = this.stoppedAt(instance);
+    const markers = [...this.markers(instance, incidents, leftOut),
+      ...[...waiting].map(id => [id, 'q-waits']), ...stopped.map(id => [id, 'q-stuck'])].filter(([id]) => this.shape(id));
     const signature = JSON.stringify([instance.id, markers, [...waiting], [...leftOut]]);
     if (this.signature === signature && this.marked.length > 0) {
       return;
@@ -177,8 +180,8 @@ export class RunDiagram {
     this.viewer.get('overlays').clear();
     markers.forEach(([id, name]) => canvas.addMarker(id, name));
     this.marked = markers;
-    for (const id of new Set([...leftOut.keys(), ...instance.active, ...incidents.keys()])) {
-      this.addBadge(id, badgeOf(id, { incidents, waiting, active: instance.active, leftOut }));
+    for (const id of new Set([...leftOut.keys(), ...instance.active, ...incidents.keys(), ...stopped])) {
+      this.addBadge(id, badgeOf(id, { incidents, waiting, active: instance.active, leftOut, stopped }));
     }
     this.describe(instance, incidents);
   }
@@ -195,7 +198,14 @@ export class RunDiagram {
       ...[...leftOut.keys(), ...this.endsWithRemarks(instance, leftOut)].map(id => [id, 'q-remarks']),
       ...[...incidents.keys()].map(id => [id, 'q-stuck']),
       ...[...new Set(this.calledBy(instance.id).map(each => each.calledFrom))].map(id => [id, 'q-opens']),
-    ].filter(([id]) => this.shape(id));
+    ];
+  }
+
+  // The steps that were at work when a run ended without its work done.
+  stoppedAt(instance) {
+    const { run, answer, spans } = this.live;
+    const last = spans.findLast(span => span.instance === instance.id && span.cancelled);
+    return run.ended && answer.tone === 'bad' && last && !instance.parent ? [last.activity] : [];
   }
 
   addBadge(id, { kind, text }) {
@@ -217,8 +227,7 @@ export class RunDiagram {
 
   describe(instance, incidents) {
     const label = id => this.shape(id)?.businessObject.name || 'a step without a name';
-    // The engine also waits at gateways and timers, but only steps tell a reader where the run is.
-    const steps = instance.active.filter(id => !/Gateway$|CatchEvent$/.test(this.shape(id)?.type));
+    const steps = instance.active.filter(id => !isWaitingPoint(this.shape(id)));
     const failures = [...incidents.values()]
       .map(incident => `${label(incident.activity)} is stuck: ${incident.text || 'the reason is not known.'}`);
     setText(this.summary, [positionSentence(instance, steps.map(label)), ...failures].join(' '));
@@ -227,8 +236,6 @@ export class RunDiagram {
 
   resetView(canvas) {
     const { inner } = canvas.viewbox();
-    // The style sheet sets the minimum and maximum height.
-    this.canvas.style.height = `${Math.ceil(inner.height + 2 * MARGIN)}px`;
     canvas.resized();
     // A large diagram is cropped, not shrunk, so that its labels stay readable.
     canvas.zoom(1);
@@ -245,7 +252,8 @@ export class RunDiagram {
   goToToken(canvas, centreIfVisible) {
     const instance = this.currentInstance();
     const leftOut = leftOutIn(instance.id, this.live).keys();
-    const target = [...instance.active, ...leftOut, ...instance.finished.slice(-1)]
+    const target = [...instance.active.filter(id => !isWaitingPoint(this.shape(id))), ...instance.active, ...this.stoppedAt(instance),
+      ...leftOut, ...instance.finished.slice(-1)]
       .map(id => this.shape(id)).find(isFlowNode);
     if (!target) {
       return;
@@ -268,29 +276,34 @@ export class RunDiagram {
   }
 }
 
+// The engine also waits at gateways and timers, but only steps tell a reader where the run is.
+function isWaitingPoint(shape) {
+  return /Gateway$|CatchEvent$/.test(shape?.type);
+}
+
 // Only arrows have waypoints.
 function isFlowNode(shape) {
   return Boolean(shape) && !shape.waypoints;
 }
 
-function badgeOf(id, { incidents, waiting, active, leftOut }) {
+function badgeOf(id, { incidents, waiting, active, leftOut, stopped }) {
   if (incidents.has(id)) {
     return { kind: 'stuck', text: 'stuck' };
+  }
+  if (stopped.includes(id)) {
+    return { kind: 'stuck', text: 'stopped here' };
   }
   if (waiting.has(id)) {
     return { kind: 'waits', text: 'waits for a person' };
   }
-  return active.includes(id) ? { kind: 'here', text: 'is here' } : { kind: 'remarks', text: leftOut.get(id) };
+  return active.includes(id) ? { kind: 'here', text: 'at work' } : { kind: 'remarks', text: leftOut.get(id) };
 }
 
 function positionSentence(instance, stepNames) {
   if (stepNames.length > 0) {
     return `Now at: ${stepNames.join(', ')}.`;
   }
-  if (instance.active.length > 0) {
-    return 'Waits until it looks again.';
-  }
-  return instance.ended ? 'This process has ended.' : '';
+  return instance.active.length > 0 ? 'Waits until it checks again.' : '';
 }
 
 function clamp(value, least, most) {
@@ -315,7 +328,7 @@ function legend() {
   const entry = (name, text) =>
     element('li', {}, element('span', { class: `q-key ${name}`, 'aria-hidden': 'true' }), text);
   return element('ul', { class: 'q-legend', 'aria-label': 'Legend' },
-    entry('q-key-active', 'is here'), entry('q-key-taken', 'path taken'), entry('q-key-finished', 'done'),
+    entry('q-key-active', 'at work'), entry('q-key-waits', 'waits for a person'), entry('q-key-finished', 'done'),
     entry('q-key-cancelled', 'interrupted'), entry('q-key-remarks', 'left out or forced'),
-    entry('q-key-stuck', 'stuck'));
+    entry('q-key-stuck', 'stuck or stopped'));
 }

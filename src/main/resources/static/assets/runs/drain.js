@@ -40,6 +40,8 @@ const WAITS = {
   },
 };
 
+// A wait for a check names its objects.
+const OF_CHECK = { what: 'What', state: 'Detail', node: 'Node' };
 const OTHER = { columns: { what: 'Left', node: 'Node', state: 'State', left: 'How much' } };
 
 export class DrainView {
@@ -88,8 +90,9 @@ export class DrainView {
     }
     const wait = WAITS[drain.name];
     setText(this.section.querySelector('h2'), wait?.title ?? 'What is left');
-    setText(this.sentence, `${wait ? waitSentence(wait, drain) : amountSentence(drain)} (${moment(drain.updated)}).`);
-    this.showRows(Array.isArray(drain.rows) ? drain.rows : [], (wait ?? DRAINS[drain.name] ?? OTHER).columns);
+    setText(this.sentence, `${(wait ? waitSentence(wait, drain) : amountSentence(drain)).replace(/\.$/, '')} (${moment(drain.updated)}).`);
+    this.showRows(Array.isArray(drain.rows) ? drain.rows : [],
+      drain.sentence ? OF_CHECK : (wait ?? DRAINS[drain.name] ?? OTHER).columns);
     const hasPlot = !wait && drain.samples.length > 1;
     show(this.canvas, hasPlot);
     if (hasPlot) {
@@ -119,7 +122,7 @@ export class DrainView {
   }
 
   showRows(rows, columns) {
-    const keys = Object.keys(columns);
+    const keys = Object.keys(columns).filter(key => rows.some(row => row[key]));
     show(this.table, rows.length > 0);
     syncChildren(this.head, keys, key => columns[key], key => element('th', { scope: 'col', text: columns[key] }));
     syncChildren(this.body, rows, row => JSON.stringify([keys, row]), row => element('tr', {},
@@ -186,7 +189,10 @@ function waitSentence(wait, drain) {
 }
 
 // The server phrases an unfinished drain in `known`, and gives the unit in the plural.
-function amountSentence({ left, total, unit, known }) {
+function amountSentence({ left, total, unit, known, sentence }) {
+  if (sentence) {
+    return sentence;
+  }
   if (total === 0) {
     return 'There was nothing to wait for';
   }

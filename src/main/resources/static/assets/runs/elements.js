@@ -3,6 +3,8 @@
 // Invisible characters are replaced by signs. Some of them reorder their neighbours and could disguise a text.
 const INVISIBLE = /(?![\t\n])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
 
+const signatures = new WeakMap();
+
 function visibleSign(character) {
   const code = character.codePointAt(0);
   if (code < 0x20) {
@@ -42,6 +44,15 @@ export function setText(target, text) {
   const visibleText = revealInvisible(text);
   if (target.textContent !== visibleText) {
     target.textContent = visibleText;
+  }
+}
+
+// Rebuilds the children only if `value` differs from the last time: somebody may be reading them, or have the focus there.
+export function fillIfChanged(target, value, build) {
+  const signature = JSON.stringify(value);
+  if (signatures.get(target) !== signature) {
+    signatures.set(target, signature);
+    target.replaceChildren(...build());
   }
 }
 

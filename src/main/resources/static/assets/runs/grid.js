@@ -2,11 +2,11 @@
 
 import { element, scrollingTable, syncChildren, setText } from './elements.js';
 
-// Worst first. The signs serve readers who cannot see the colours.
+// Worst first. Another exit code has no sign, because it is the usual answer of many probes.
 const TONES = [
   { name: 'unknown', text: 'without an answer', sign: '?' },
   { name: 'underway', text: 'at work', sign: '\u2026' },
-  { name: 'answered', text: 'with another exit or not started', sign: '!' },
+  { name: 'answered', text: 'with another exit or not started', sign: '' },
   { name: 'fine', text: 'with exit 0', sign: '' },
 ];
 const NODE_COLUMN = { id: '' };

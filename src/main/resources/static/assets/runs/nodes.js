@@ -1,4 +1,4 @@
-// Shows the last known state of each node, and what the run will still do with it.
+// Shows the last known state of each node, with what runs on it or what the run will still do with it.
 
 import { element, syncChildren, setText } from './elements.js';
 import { capitalized, moment } from './words.js';
@@ -23,14 +23,25 @@ export function namesByPresence(nodes) {
 }
 
 // ahead: maps a node's name to what the run will still do with it
-export function showNodes(list, nodes, ahead) {
+// state: the state of the cluster, whose checks describe single nodes; may be null
+export function showNodes(list, nodes, state, ahead = {}) {
   const newItem = node => element('li', {},
     element('strong', { text: node.name }), element('span'), element('span', { class: 'q-beside' }));
   syncChildren(list, nodes, node => node.name, newItem, (item, node) => {
     const [, presence, beside] = item.children;
+    const lines = state?.nodes[node.name] ?? [];
     item.className = `q-node-${node.at ? node.presence.toLowerCase() : 'unseen'}`;
     item.title = node.at ? `seen ${moment(node.at)}` : '';
     setText(presence, presenceOf(node));
-    setText(beside, ahead[node.name] ?? '');
+    // What is down on a node that is off needs no colour.
+    const tone = line => (node.presence === 'DOWN' ? 'ok' : line.status?.toLowerCase() ?? 'ok');
+    syncChildren(beside, ahead[node.name] ? [{ text: ahead[node.name] }] : lines, line => `${tone(line)} ${line.text}`,
+      line => element('span', { class: `q-line-${tone(line)}`, text: line.text }));
   });
+}
+
+export function nodeCells(nodes, state) {
+  const list = element('ul', { class: 'q-nodes q-cells' });
+  showNodes(list, nodes, state);
+  return list;
 }

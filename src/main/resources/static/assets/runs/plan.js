@@ -1,95 +1,132 @@
-// Renders the plan of a run for its approver: on the run page, in Tasklist, and on the page with the whole plan.
+// Renders the plan of a run: on the run page, in Tasklist, and on the page with the whole plan. It reads checks first,
+// then the nodes, then the steps. `live` is the run as the server sends it.
 
+import { checkRows, rowSentence } from './checks.js';
 import { element } from './elements.js';
+import { nodeCells } from './nodes.js';
+import { STATUS_WORDS, statusSign } from './signs.js';
 import { loadStyle } from './vendored.js';
+import { age, capitalized, counted, listed, shortTime } from './words.js';
 
 const MAX_UNFOLDED_ROWS = 10;
 const MAX_NAMED_NODES = 10;
+const MAX_NAMED_OBJECTS = 5;
 const MAX_FINDING_LENGTH = 600;
+const MAX_REASONS = 2;
 
-// For each kind of step: its label, and its noun in the singular and the plural.
-const KINDS = {
-  change: ['Change', 'change', 'changes'],
-  check: ['Check', 'check', 'checks'],
-  wait: ['Wait', 'wait', 'waits'],
-  read: ['Read-only', 'read-only command', 'read-only commands'],
-};
-const MARKS = { added: '+ Added', changed: '\u2260 Changed', removed: '\u2212 Removed' };
+const KINDS = { change: 'Change', check: 'Check', wait: 'Wait', read: 'Read-only' };
+const MARKS = { added: 'Added', changed: 'Changed', removed: 'Removed' };
 const SEVERITY_CLASSES = { blocks: 'plan-blocks', 'needs consent': 'plan-consent' };
 
-const counted = (count, one, many) => `${count} ${count === 1 ? one : many}`;
 const quiet = text => element('span', { class: 'plan-quiet', text });
+const small = text => element('span', { class: 'plan-small', text });
 const countOf = (rows, test) => rows.filter(test).length;
+const markOf = step => step.drawn?.mark;
 
-export const planTitle = view => `Plan: ${view.title}`;
+export const isBlocked = view => view.findings.some(finding => finding.severity === 'blocks');
 
-// Who asks for what, and what the approver must know before reading on.
-export function planFacts(view) {
-  const fact = (label, text) => text && element('p', {}, element('strong', { text: label }), ` ${text}`);
-  const stressed = text => text && element('p', {}, element('strong', { text }));
-  const has = severity => view.findings.some(finding => finding.severity === severity);
+export const warningsOf = (view, live) =>
+  checkRows(view, live.run.cluster).problems.filter(row => row.severity === 'needs consent');
+
+// What the reader must know before reading on: why the plan is blocked, or what it does to the nodes.
+export function planFacts(view, live) {
   const verdict = (applies, className, label, text) =>
     applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
   return [
-    fact('Reason:', view.reason),
-    fact('Asked for by:', view.startedBy),
-    fact('You are asked again', view.drainLimit && `when something fails, or takes longer than ${view.drainLimit}`),
-    stressed(view.others),
-    stressed(view.from),
+    ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), view.others, view.from])
+      .filter(Boolean).map(text => element('p', { text: /[.!?\u2026]$/.test(text) ? text : `${text}.` })),
     verdict(view.agreedBy, 'plan-consent', `This is not the plan that ${view.agreedBy} approved.`,
       'That plan was old, so the cluster was checked again, and something has changed.'),
-    verdict(has('blocks'), 'plan-blocks', 'This plan cannot be approved.',
-      'Reject it, fix what is marked \u201cMust be fixed first\u201d, and start again.'),
-    verdict(has('needs consent'), 'plan-consent', 'This plan has risks.',
-      'Whoever approves it accepts all that is marked \u201cYou accept this\u201d.'),
     verdict(view.steps.some(markOf), 'plan-edited', 'This runbook was edited.',
       `It differs from the shipped one: ${editSummary(view.steps)}.`),
   ].filter(Boolean);
 }
 
-// wholeUrl: the address of the page with the whole plan; null on that page, where nothing is folded
-export function planLists(view, wholeUrl) {
-  loadStyle('runs/plan.css');
-  const lists = new PlanLists(view, wholeUrl);
+export function planOrigin(view, { run }) {
+  return element('p', { class: 'plan-small' }, `${capitalized(view.title)}, requested by ${view.startedBy} at ${shortTime(run.started)}.`,
+    ' Reason: ', element('span', { class: 'q-reason', text: view.reason }));
+}
+
+function whyBlocked(view, live) {
+  const blocking = checkRows(view, live.run.cluster).problems.filter(row => row.severity === 'blocks');
+  const more = blocking.length - MAX_REASONS;
+  return [...blocking.slice(0, MAX_REASONS).map(row => abridged(rowSentence(row))),
+    more > 0 && `${counted(more, 'more check blocks', 'more checks block')} the plan.`];
+}
+
+function powerSentence({ plan, nodes }) {
+  const { powersOff = [], powersOn = [] } = plan ?? {};
+  const staying = powersOff.length === 0 ? [] : nodes
+    .filter(node => node.presence === 'UP' && !powersOff.includes(node.name)).map(node => node.name);
+  return [
+    powersOff.length > 0 && `Powers off ${listed(powersOff, MAX_NAMED_NODES)}.`,
+    powersOn.length > 0 && `Powers on ${listed(powersOn, MAX_NAMED_NODES)}.`,
+    staying.length > 0 && `${listed(staying, MAX_NAMED_NODES)} ${staying.length === 1 ? 'stays' : 'stay'} on.`,
+  ].filter(Boolean).join(' ');
+}
+
+export function abridged(text) {
+  return text.length > MAX_FINDING_LENGTH ? `${text.slice(0, MAX_FINDING_LENGTH / 2)}\u2026` : text;
+}
+
+// wholeUrl: the address of the page with the whole plan; null where nothing is folded
+// again: a control that runs the checks again
+export function planLists(view, live, { wholeUrl = null, again = null } = {}) {
+  ['plan', 'signs'].forEach(name => loadStyle(`runs/${name}.css`));
+  const lists = new PlanLists(view, live, wholeUrl);
   const guestColumns = view.from
     ? { node: 'Node', name: 'Name' }
     : { node: 'Node', name: 'Name', state: 'State', autostart: 'Starts with its node' };
   return element('div', { class: 'plan' },
     lists.table('changes', 'What has changed since then', { change: 'Change', where: 'Where', what: 'What' }),
-    lists.findings(),
+    lists.checks(again),
+    lists.nodes(),
     lists.table('volumes', 'Shared volumes that are open on the node, and who holds them',
       { volume: 'Volume', holder: 'Held by', kind: 'What it is' }),
-    lists.steps(),
     lists.table('vms', `Virtual machines that will be ${view.from ? 'started' : 'stopped'}`, guestColumns),
-    element('p', { class: 'plan-quiet' }, lists.linkToWhole(), ' Fingerprint ', element('code', { text: view.hash })));
+    lists.steps());
 }
 
-export function planWithHeading(view, wholeUrl, headingTag) {
+export const planNodes = (view, live) => new PlanLists(view, live, null).nodes();
+
+export function planFingerprint(view) {
+  return element('p', { class: 'plan-small plan-fingerprint' }, 'Fingerprint of the plan: ', element('code', { text: view.hash }));
+}
+
+export function planWithHeading(view, live, wholeUrl, headingTag) {
   return element('div', { class: 'plan plan-alone' },
-    element(headingTag, { text: planTitle(view) }), ...planFacts(view), planLists(view, wholeUrl));
+    element(headingTag, { text: `Plan: ${view.title}` }), ...planFacts(view, live), planOrigin(view, live),
+    planLists(view, { ...live, nodes: [] }, { wholeUrl }), planFingerprint(view));
 }
 
 class PlanLists {
 
-  constructor(view, wholeUrl) {
-    Object.assign(this, { view, wholeUrl });
+  constructor(view, live, wholeUrl) {
+    Object.assign(this, { view, live, wholeUrl });
   }
 
-  linkToWhole() {
-    return this.wholeUrl && element('a', { href: this.wholeUrl, text: 'Open the whole plan.' });
+  linkToWhole(text) {
+    return this.wholeUrl && element('a', { href: this.wholeUrl, text });
   }
 
-  section(list, title, summary, content) {
+  section(list, title, summary, content, control = null) {
     const total = this.view.cut?.[list];
     const cutNotice = total && element('p', { class: 'plan-verdict plan-consent' },
       element('strong', { text: `Only the first ${this.view[list].length} of ${total} are shown.` }),
-      ' An approval covers all of them. ', this.linkToWhole());
+      ' An approval covers all of them. ', this.linkToWhole('Open the whole plan.'));
     return element('section', { class: `plan-${list}` },
-      element('h3', {}, `${title} `, quiet(summary)), cutNotice ?? null, content);
+      element('div', { class: 'plan-head' }, element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary)), control),
+      cutNotice ?? null, content);
   }
 
   folded(isLong, summary, content) {
     return isLong && this.wholeUrl ? element('details', {}, element('summary', { text: summary }), content) : content;
+  }
+
+  // Folds the details of a row behind a word at its right edge.
+  more(word, content, open = false) {
+    return element('details', { class: 'plan-more', open: open || !this.wholeUrl },
+      element('summary', { text: word }), ...content);
   }
 
   table(list, title, columns) {
@@ -102,63 +139,149 @@ class PlanLists {
       element('tbody', {}, ...rows.map(row =>
         element('tr', {}, ...Object.keys(columns).map(key => element('td', { text: row[key] ?? '' }))))));
     const isLong = list !== 'changes' && rows.length > MAX_UNFOLDED_ROWS;
-    return this.section(list, title, String(this.view.cut?.[list] ?? rows.length),
+    return this.section(list, title, [String(this.view.cut?.[list] ?? rows.length)],
       this.folded(isLong, `Show ${rows.length} rows`, table));
   }
 
-  findings() {
-    const { findings } = this.view;
-    const rows = findings.map(({ severity, importance, subject, text }) =>
-      element('li', { class: SEVERITY_CLASSES[severity] },
-        element('span', { class: 'plan-label', text: importance }),
-        element('span', {}, this.longText(subject)),
-        element('div', { class: 'plan-wide' }, this.longText(text))));
-    return this.section('findings', 'What was found', rows.length === 0 ? 'nothing to note' : '',
-      rows.length === 0 ? null : element('ul', {}, ...rows));
+  checks(again) {
+    const { problems, passed } = checkRows(this.view, this.live.run.cluster);
+    const counts = Object.keys(STATUS_WORDS)
+      .map(status => [countOf([...problems, ...passed], row => row.status === status), status])
+      .filter(([count]) => count > 0)
+      .map(([count, status]) => counted(count, status, status === 'warning' || status === 'note' ? `${status}s` : status));
+    const madeAt = this.live.plan?.madeAt;
+    const checked = madeAt && element('span', { class: 'plan-small' }, counts.length > 0 ? ' \u00b7 checked ' : 'checked ', age(madeAt));
+    const isQuiet = passed.length === 0 && problems.every(row => row.status === 'note');
+    const rows = [...problems.map((row, index) => this.problem(row, problems.slice(0, index))),
+      passed.length > 0 ? this.passed(passed) : null,
+      isQuiet ? checkRow({ status: 'ok' }, element('div', { class: 'plan-both plan-quiet', text: 'Nothing stands in the way.' })) : null];
+    return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked], element('ul', {}, ...rows), again);
   }
 
-  longText(text) {
-    const summary = `${text.slice(0, MAX_FINDING_LENGTH / 2)}\u2026 Show all ${text.length} characters`;
-    return this.folded(text.length > MAX_FINDING_LENGTH, summary, text);
+  problem(row, earlier) {
+    const { name, sentence, subjects, results } = row;
+    const text = name ? rowSentence(row) : sentence;
+    const isRepeated = this.remedyText(row) !== '' && earlier.some(each => this.remedyText(each) === this.remedyText(row));
+    const summary = `${abridged(text)} Show all ${text.length} characters`;
+    return checkRow(row,
+      element('span', { class: 'plan-name' }, name ?? this.nodeNames(subjects)),
+      element('div', { class: 'plan-wide' },
+        this.folded(text.length > MAX_FINDING_LENGTH, summary, text), isRepeated ? ' Same remedy.' : null,
+        this.objects(row), isRepeated ? null : this.remedy(row)),
+      results.length > 0 ? this.more('Output', results.flatMap(output)) : null);
   }
 
+  // Consent covers the objects, so they are shown, unless the sentence names them all.
+  objects({ objects = [], objectsCut, sentence }) {
+    if (objects.every(({ name }) => sentence.includes(name)) && !objectsCut) {
+      return null;
+    }
+    const all = objects.map(({ name, detail }) => (detail ? `${name}: ${detail}` : name));
+    const list = element('p', { class: 'plan-small', text: all.join('; ') + (objectsCut ? '; and more' : '') });
+    return this.folded(all.length > MAX_NAMED_OBJECTS, `Show all ${all.length}`, list);
+  }
+
+  remedyLabel({ name, subject }) {
+    return this.live.plan?.remedies.find(each => each.check === name && each.subject === subject)?.button.label;
+  }
+
+  remedyText(row) {
+    return this.remedyLabel(row) ?? row.advice ?? '';
+  }
+
+  remedy(row) {
+    const label = this.remedyLabel(row);
+    const advice = row.advice ?? '';
+    return label || advice
+      ? element('p', {}, element('strong', { text: label ? `Remedy: ${label}.` : 'Remedy:' }), ` ${advice}`)
+      : null;
+  }
+
+  passed(rows) {
+    const lines = rows.flatMap(row => [
+      element('p', {}, element('strong', { text: row.name }), ` ${rowSentence(row)}`),
+      element('pre', { text: [...new Set(row.results.map(result => result.command))].join('\n') })]);
+    return checkRow({ status: 'ok' },
+      element('div', { class: 'plan-both plan-quiet', text: [...new Set(rows.map(row => row.name))].join(', ') }),
+      this.more(`Show ${rows.length}`, lines));
+  }
+
+  nodes() {
+    const { nodes, cluster: { state } } = this.live;
+    if (nodes.length === 0) {
+      return null;
+    }
+    loadStyle('runs/answer.css');
+    const summary = state ? [state.headline, element('span', { class: 'plan-small' }, ' \u00b7 checked ', age(state.checkedAt))] : [];
+    return this.section('nodes', 'Nodes', summary, nodeCells(nodes, state));
+  }
+
+  // Read-only commands that have run by now are folded, unless an editor has changed them.
   steps() {
     const { steps, cut } = this.view;
-    const toCome = steps.filter(step => !step.drawn?.status && markOf(step) !== 'removed');
-    const counts = Object.entries(KINDS)
-      .map(([kind, [, one, many]]) => [countOf(toCome, step => step.kind === kind), one, many])
-      .filter(([count]) => count > 0)
-      .map(count => counted(...count));
-    const summary = (cut?.steps ? 'shown here: ' : '') + (counts.join(', ') || 'nothing');
-    return this.section('steps', 'What will be done, in this order', summary,
-      steps.length === 0 ? null : element('ol', {}, ...steps.map(step => this.step(step))));
+    const isPast = step => step.drawn?.status && step.kind !== 'change' && !markOf(step);
+    const past = steps.filter(isPast);
+    const rows = joinedByNode(steps.filter(step => !isPast(step)));
+    const toCome = rows.filter(step => !step.drawn?.status && markOf(step) !== 'removed');
+    const count = new Set(toCome.map(step => step.order ?? step)).size;
+    const summary = `${cut?.steps ? 'shown here: ' : ''}${counted(count, 'step', 'steps')}, in this order`;
+    const list = items => element('ol', {}, ...items.map(step => this.step(step)));
+    const content = element('div', {}, rows.length > 0 ? list(rows) : null, past.length === 0 ? null
+      : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`, list(past)));
+    return this.section('steps', 'Plan', [summary], content, steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
   }
 
   step(step) {
+    const { drawn } = step;
     const mark = markOf(step);
-    const classes = [`plan-kind-${step.kind}`, mark && `plan-edited plan-${mark}`, step.drawn?.status && 'plan-past'];
+    const classes = [`plan-kind-${step.kind}`, mark && `plan-edited plan-${mark}`, drawn?.status && 'plan-past'];
     return element('li', { class: classes.filter(Boolean).join(' ') },
-      element('span', { class: 'plan-quiet', text: step.order ?? '' }),
-      element('span', { class: 'plan-label', text: KINDS[step.kind][0] }),
-      element('div', { class: 'plan-wide' }, ...(step.drawn ? drawnStep(step.drawn) : [step.what])),
-      element('div', { class: 'plan-where' }, ...this.where(step)));
+      element('span', { class: 'plan-order', text: step.order ?? '' }),
+      element('span', { class: 'plan-label', text: KINDS[step.kind] }),
+      element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)])),
+      element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
+        drawn?.pace || step.role ? small(` ${drawn?.pace ?? step.role}`) : null),
+      drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null);
   }
 
-  where({ node, role, drawn }) {
-    if (!drawn) {
-      return [element('span', { class: 'plan-node', text: node }), role ? quiet(` ${role}`) : null];
-    }
-    const { nodes, pace } = drawn;
+  commandOf({ command, script, settings, shipped }) {
+    const file = name => this.folded(name !== script.name, name,
+      element('pre', { 'aria-label': name, role: 'group', text: this.view.scripts?.[name] ?? '' }));
+    return [
+      element('pre', { text: command }),
+      settings.length > 0 ? element('p', { class: 'plan-small', text: settings.join('; ') }) : null,
+      shipped ? element('pre', { class: 'plan-shipped', text: shipped }) : null,
+      ...(script?.files ?? []).map(file),
+    ];
+  }
+
+  nodeNames(nodes) {
     const names = element('span', {}, ...nodes.flatMap((name, index) =>
       [index > 0 ? ', ' : null, element('span', { class: 'plan-node', text: name })]));
-    const summary = `${nodes.slice(0, 3).join(', ')} and ${nodes.length - 3} more`;
-    return [this.folded(nodes.length > MAX_NAMED_NODES, summary, names),
-      pace ? element('div', { class: 'plan-quiet', text: pace }) : null];
+    return this.folded(nodes.length > MAX_NAMED_NODES, listed(nodes, 3), names);
   }
 }
 
-function markOf(step) {
-  return step.drawn?.mark;
+function checkRow({ status, severity }, ...cells) {
+  return element('li', { class: SEVERITY_CLASSES[severity] },
+    element('span', { class: 'plan-label' }, statusSign(status), STATUS_WORDS[status]), ...cells);
+}
+
+function output({ command, subject, output: text }) {
+  return [element('p', { class: 'plan-small' }, `${subject}: `, element('code', { text: command })),
+    element('pre', { text: text || 'It printed nothing.' })];
+}
+
+// A stack lists a step once for each node. Those that happen together become one row.
+function joinedByNode(steps) {
+  const rows = new Map();
+  steps.forEach((step, index) => {
+    const key = step.drawn || step.order === undefined ? index : JSON.stringify([step.order, step.kind, step.what, step.role]);
+    const row = rows.get(key) ?? { ...step, nodes: [] };
+    row.nodes.push(step.node);
+    rows.set(key, row);
+  });
+  return [...rows.values()];
 }
 
 function editSummary(steps) {
@@ -169,19 +292,14 @@ function editSummary(steps) {
     .join(', ');
 }
 
-function drawnStep({ name, purpose, command, when, repeats, parallel, after, settings, status, forceful, mark, shipped }) {
-  const tag = (text, className) => text ? element('span', { class: `plan-tag ${className}`, text }) : null;
-  const remark = (label, text) => text ? element('p', {}, element('strong', { text: label }), ` ${text}`) : null;
+function drawnSentence({ name, purpose, script, when, repeats, parallel, after, status, forceful, mark }) {
+  const tag = (text, className) => (text ? element('span', { class: `plan-tag ${className}`, text }) : null);
+  const remarks = [['Only if', when], ['Repeats', repeats], ['In parallel', parallel], ['After', after],
+    ['Not run', mark === 'removed' && 'the shipped runbook has this step here']].filter(([, text]) => text);
   return [
-    element('p', {}, tag(MARKS[mark], 'plan-mark'), tag(status, ''), tag(forceful && 'Forceful', 'plan-forceful'),
-      element('span', { class: 'plan-name', text: name }), purpose ? quiet(` \u00b7 ${purpose}`) : null),
-    element('pre', { text: command }),
-    remark('Only if:', when),
-    remark('Repeats:', repeats),
-    remark('In parallel:', parallel),
-    remark('After:', after),
-    settings.length > 0 ? element('p', { class: 'plan-quiet', text: settings.join('; ') }) : null,
-    mark === 'removed' ? remark('Not run.', 'The shipped runbook has this step here.') : null,
-    shipped ? element('pre', { class: 'plan-shipped', text: shipped }) : null,
+    element('span', { class: 'plan-name', text: name }), purpose ? quiet(`: ${purpose}`) : null,
+    tag(MARKS[mark], 'plan-mark'), tag(status, ''), tag(forceful && 'Forceful', 'plan-forceful'),
+    script?.sentence ? small(` ${script.sentence}`) : null,
+    ...remarks.map(([label, text]) => element('p', { class: 'plan-small', text: `${label}: ${text}` })),
   ];
 }

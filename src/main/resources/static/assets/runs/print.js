@@ -1,6 +1,6 @@
 // Prepares a record for printing: lists all commands with shortened output, and cuts the diagram into readable pieces.
 
-import { inOneRow, result } from './commands.js';
+import { inOneRow, kindOf, result } from './commands.js';
 import { byId, element } from './elements.js';
 import { tone } from './source.js';
 import { clock, moment } from './words.js';
@@ -54,7 +54,7 @@ function entry({ command, times, last }) {
   const text = (name, content) => element('pre', { class: name, text: content });
   return element('li', { class: `q-${tone(command)}` },
     element('p', {},
-      element('strong', { text: command.node }), ` ${command.stepName}, ${moment(command.sent)}, `,
+      element('strong', { text: command.node }), ` ${kindOf(command)}: ${command.stepName}, ${moment(command.sent)}, `,
       element('span', { class: 'q-result', text: result(command) || 'no end known' }), repeatNote),
     text('q-sent', command.kind === 'read' ? inOneRow(command.line) : beginning(command.line, MORE_LINES)),
     command.detail ? element('p', { class: 'q-detail', text: command.detail }) : null,

@@ -1,11 +1,13 @@
 // Shows the open questions of a run in <section id="questions" data-run="…"> and sends the answers. Nobody has to claim
 // a task first.
 
+import { Approval } from './approval.js';
 import { element, syncChildren, setText, show, showText } from './elements.js';
-import { planFacts, planLists, planTitle } from './plan.js';
+import { planFingerprint, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
+import { startAfterEnd } from './starting.js';
 import { loadStyle } from './vendored.js';
-import { clock, minute, zoneName } from './words.js';
+import { clock, minute, showAges, zoneName } from './words.js';
 
 const POLL_MILLIS = 5000;
 const INITIAL_ROWS = 10;
@@ -39,6 +41,7 @@ export class Questions {
   async refresh() {
     try {
       const open = await fetchJson(this.source.address('questions'));
+      this.live = open.some(question => question.plan) ? await this.source.live({ commands: 0 }) : null;
       this.update(open.filter(question => this.only === null || question.task === this.only));
       this.showTrouble(null);
     } catch (error) {
@@ -58,6 +61,7 @@ export class Questions {
       this.views.set(question.task, view);
       return view.host;
     }, (host, question) => this.views.get(question.task).update(question));
+    showAges(this.list);
     show(this.section, open.length > 0 || !this.message.hidden);
     // A link in a mail points to one question. The browser could not scroll to it before it was loaded.
     if (!this.scrolledToLink && open.length > 0) {
@@ -67,11 +71,21 @@ export class Questions {
   }
 
   async answer(question, values) {
-    const text = await this.source.post(['questions', question.task], values,
-      question.plan ? { plan: question.plan.view.hash } : {});
+    const text = await this.post(question, values);
     this.showMessage(text);
     this.onAnswered(text);
     await this.refresh();
+  }
+
+  post(question, values) {
+    return this.source.post(['questions', question.task], values, question.plan ? { plan: question.plan.view.hash } : {});
+  }
+
+  // A plan holds the cluster lock, so it is rejected before another runbook starts.
+  async rejectAndStart(question, button) {
+    await this.post(question, { decision: 'reject', comment: `Rejected in favour of "${button.label}".` });
+    this.showMessage(`The plan is rejected. "${button.label}" follows as soon as the cluster is free.`);
+    await startAfterEnd(this.source, button);
   }
 
   showMessage(text) {
@@ -115,26 +129,35 @@ class Question {
     this.choices = element('div', { class: 'ask-choices', role: 'group', 'aria-label': 'Your answer' });
     this.formHost = element('div', { class: 'ask-asked', hidden: true });
     this.parts = element('div', { class: 'ask-parts' });
+    this.word = element('span', { text: 'Waits for a person' });
+    this.approval = question.plan && new Approval(button => this.rejectAndStart(button));
     this.host = element('article', { class: 'ask-one', 'aria-labelledby': this.id },
       element('div', { class: 'ask-top-line' },
         element('p', { class: 'ask-sign' },
-          element('span', { class: 'ask-bubble', 'aria-hidden': 'true', text: '?' }), 'Waits for a person'),
+          element('span', { class: 'ask-bubble', 'aria-hidden': 'true' }), this.word),
         element('div', { class: 'ask-what' }, this.title, this.intro),
         this.advice),
       // A plan is read before it is answered.
-      ...(question.plan ? [this.parts, this.choices, this.formHost] : [this.choices, this.formHost, this.parts]));
+      ...(question.plan
+        ? [this.parts, element('div', { class: 'ask-approval' }, this.approval.ticks, this.choices, this.formHost),
+          planFingerprint(question.plan.view)]
+        : [this.choices, this.formHost, this.parts]));
   }
 
   // Rebuilds only what differs: somebody may be reading, or typing.
   update(question) {
     this.question = question;
-    setText(this.title, question.plan ? planTitle(question.plan.view) : question.title);
-    const { person, groups, mayAnswer, choices, fields } = question;
-    this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question)],
+    const { person, groups, mayAnswer, choices, fields, plan } = question;
+    const { live } = this.questions;
+    this.approval?.update(question, live);
+    setText(this.title, plan ? this.approval.headline() : question.title);
+    this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
-    this.rebuildIfChanged('parts', [question.parts, question.plan],
-      () => (question.plan ? this.showPlan() : this.showParts()));
+    this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan], () => (plan ? this.showPlan() : this.showParts()));
     this.rebuildIfChanged('choices', [choices, fields, mayAnswer], () => this.showChoices());
+    if (plan) {
+      this.rebuildIfChanged('nodes', [live.nodes.map(node => node.presence), live.cluster], () => this.showCluster());
+    }
   }
 
   rebuildIfChanged(name, value, rebuild) {
@@ -147,12 +170,12 @@ class Question {
 
   showAdvice() {
     const { question } = this;
-    const who = question.groups.length > 0 ? `Any ${question.groups.join(' or ')} may.` : '';
+    const who = question.groups.length > 0 ? `Any ${question.groups.join(' or ')} may answer.` : '';
     const remarks = [question.whyNot, ageSentence(question), question.person && `${question.person} has it open.`];
     this.advice.replaceChildren(
       element('h3', { text: 'What to do now' }),
-      element('p', {}, element('strong', { text: instruction(question) }), ` ${who}`),
-      ...paragraphs(remarks.filter(Boolean)));
+      ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: instruction(question) }))]),
+      element('p', { class: 'ask-hint', text: [who, ...remarks].filter(Boolean).join(' ') }));
   }
 
   // A leading text goes above the buttons; all other parts go below them.
@@ -173,18 +196,37 @@ class Question {
     const ofForm = repeatedByForm || parts.length === 0 ? [] : [element('div', { class: 'ask-of-form' },
       element('h3', { text: 'From the runbook\u2019s form. You approve the plan above, not this.' }),
       ...parts.map(formPart))];
-    this.intro.replaceChildren(...planFacts(view));
-    this.parts.replaceChildren(planLists(view, urlOf(whole.slice(1))), ...ofForm);
+    const lists = planLists(view, this.questions.live, { wholeUrl: urlOf(whole.slice(1)), again: this.approval.checkAgain() });
+    this.parts.replaceChildren(lists, ...ofForm);
     this.host.classList.add('ask-plan');
+    this.host.classList.toggle('ask-blocked', this.approval.blocked);
+    setText(this.word, this.approval.blocked ? 'Blocked' : 'Waits for a person');
+  }
+
+  // Leaves the lists alone, in which the reader may have unfolded something.
+  showCluster() {
+    this.intro.replaceChildren(...this.approval.facts());
+    this.parts.querySelector('.plan-nodes')?.replaceWith(planNodes(this.question.plan.view, this.questions.live));
+  }
+
+  async rejectAndStart(button) {
+    this.host.inert = true;
+    try {
+      await this.questions.rejectAndStart(this.question, button);
+    } catch (error) {
+      this.host.inert = false;
+      this.questions.showMessage(error.message);
+    }
   }
 
   showChoices() {
     this.closeForm();
-    this.choices.replaceChildren(...this.question.choices.map((choice, index) => this.renderChoice(choice, index)));
+    this.choices.replaceChildren(...this.question.choices.map((choice, index) =>
+      (this.approval?.blocked && choice.value === 'approve' ? this.approval.refusal() : this.renderChoice(choice, index))));
   }
 
   renderChoice(choice, index) {
-    const cost = element('p', { id: `${this.id}-${index}`, text: choice.whyNot || choice.cost });
+    const cost = element('p', { id: `${this.id}-${index}`, text: choice.whyNot || (this.approval?.cost(choice) ?? choice.cost) });
     const refusal = element('p', { class: 'ask-refused', role: 'alert', hidden: true });
     const newButton = () => element('button', {
       type: 'button', class: choiceClass(choice, this.question.choices), 'aria-describedby': cost.id,
@@ -192,7 +234,8 @@ class Question {
       onclick: event => this.choose(choice, event.currentTarget, refusal),
     });
     const control = this.question.mayAnswer && !choice.whyNot ? newButton() : element('strong', { text: choice.label });
-    return element('div', { class: 'ask-choice' }, control, refusal, cost);
+    const hint = choice.value === 'approve' ? this.approval?.guard(control) : null;
+    return element('div', { class: 'ask-choice', 'data-choice': choice.value }, control, hint, refusal, cost);
   }
 
   needsForm(choice) {
@@ -366,12 +409,9 @@ function troubleSentence(error) {
     : `The questions may be out of date: ${error.message}. Trying again.`;
 }
 
-function instruction({ question, mayAnswer, choices, plan }) {
+function instruction({ question, mayAnswer, choices }) {
   if (!mayAnswer) {
     return 'Somebody else has to answer.';
-  }
-  if (plan) {
-    return 'Read the plan, then answer below it.';
   }
   const isOwnRequest = question === 'Task_ConfirmForce' && choices.every(choice => choice.value === 'refuse');
   return isOwnRequest ? 'Call a second person.' : 'Answer below.';

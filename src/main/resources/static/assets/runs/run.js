@@ -8,13 +8,17 @@ import { byId, element, syncChildren, setText, show, showText } from './elements
 import { lazyDetails } from './folded.js';
 import { NodeGrid, nodesOf, stepsOf } from './grid.js';
 import { namesByPresence } from './nodes.js';
+import { planFacts, planFingerprint, planLists } from './plan.js';
 import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
+import { start } from './starting.js';
 import { Steps } from './steps.js';
 import { Times } from './times.js';
-import { showTimes, duration, moment } from './words.js';
+import { counted, duration, moment, shortTime, showAges, showTimes } from './words.js';
 
 const TYPING_PAUSE_MILLIS = 300;
+const STATE_POLL_MILLIS = 15000;
+const LATEST_COMMANDS = 4;
 
 const page = document.getElementById('run');
 const source = byId('record')
@@ -22,12 +26,14 @@ const source = byId('record')
   : new RunSource(page.dataset.run);
 const diagram = new RunDiagram(byId('diagram'), source);
 const commands = new CommandList(byId('commands'), source);
+const latestCommands = new CommandList(byId('latest-commands'), source);
 const drains = new DrainView(byId('drain-section'), source, showTrouble);
 const steps = new Steps(byId('steps'), source);
 const times = new Times(byId('times'), source);
 const grid = new NodeGrid(byId('grid'), (node, step) => {
   search.elements.node.value = node;
   search.elements.step.value = step;
+  byId('commands-section').open = true;
   runSearch().catch(showTrouble);
   byId('commands-title').scrollIntoView({ block: 'start' });
 });
@@ -45,13 +51,16 @@ const KEPT_REASONS = {
 let latest = null;
 let lastFilter = null;
 let gridAtLastSearch = null;
+let stopFollowing = null;
+let planView = null;
 
 async function showRun(live) {
+  const before = latest;
   latest = live;
   show(byId('trouble'), false);
-  showAnswer(live);
+  showAnswer(live, { checkNow: source.isRecord ? null : checkNow, planFacts: await showPlan(live) });
+  unfoldWhatMatters(live, before);
   setText(byId('ended-label'), live.run.ended ? 'Ended' : 'So far');
-  setText(byId('diagram-title'), live.run.ended ? 'The path it took' : 'Where it is');
   showDuration();
   if (source.isRecord) {
     showTasks(live.tasks);
@@ -71,7 +80,61 @@ async function showRun(live) {
   grid.update(live.grid);
   setOptions(search.elements.node, nodesOf(live.grid).map(node => ({ id: node, name: node })));
   setOptions(search.elements.step, stepsOf(live.grid));
+  show(byId('latest-section'), !live.run.ended && live.commands.length > 0);
+  latestCommands.replace(live.run.ended ? [] : live.commands.slice(0, LATEST_COMMANDS));
+  setText(byId('command-total'), `${live.commandCount} sent`);
   await showCommands(live);
+}
+
+function follow() {
+  stopFollowing?.();
+  stopFollowing = source.follow(showRun, showTrouble);
+}
+
+function checkNow() {
+  source.check(latest.run.cluster).then(follow, error => showText(byId('trouble'), error.message));
+}
+
+// A plan-only run is about its plan. Returns the paragraphs that belong below its headline.
+async function showPlan(live) {
+  planView ??= live.run.state === 'planned' && live.plan ? await source.plan() : null;
+  const view = planView;
+  if (!view) {
+    return null;
+  }
+  const again = live.plan.again && page.dataset.mayStart
+    ? element('button', { type: 'button', class: 'plan-link', text: 'Check again', onclick: () => start(live.plan.again) })
+    : null;
+  if (byId('plan').childElementCount === 0) {
+    byId('plan').append(planLists(view, live, { wholeUrl: source.isRecord ? null : source.address('plan'), again }),
+      planFingerprint(view));
+  }
+  return [...planFacts(view, live), element('p', {}, element('strong', { text: 'Plan only: nothing was changed.' }))];
+}
+
+// Folds and unfolds only when the run moves on, so that the reader's own choice stays.
+function unfoldWhatMatters(live, before) {
+  const isAboutPlan = run => Boolean(run.plan) && (!source.isRecord || run.run.state === 'planned');
+  const isDraining = ({ run, drain }) => !run.ended && drain?.left > 0;
+  page.classList.toggle('q-about-plan', isAboutPlan(live));
+  if (!before || isAboutPlan(before) !== isAboutPlan(live)) {
+    byId('course').open = !isAboutPlan(live);
+  }
+  if (!before || isDraining(before) !== isDraining(live)) {
+    byId('drain-section').open = isDraining(live);
+  }
+  const isUnexplained = ({ answer, cluster }) => answer.tone === 'bad' && !cluster.leads && !cluster.checking;
+  if (isUnexplained(live) && !(before && isUnexplained(before))) {
+    byId('notes-section').open = true;
+  }
+}
+
+function showChanges() {
+  byId('course').open = true;
+  byId('commands-section').open = true;
+  search.elements.changed.checked = true;
+  runSearch().catch(showTrouble);
+  byId('commands-title').scrollIntoView({ block: 'start' });
 }
 
 // While the reader searches, the page repeats the search only if the grid has changed.
@@ -137,12 +200,14 @@ function addressee({ assignee, groups }) {
 function showDecisions({ decisions, decisionCount }) {
   show(byId('decisions-section'), decisions.length > 0);
   setText(byId('decision-count'), truncationNote(decisions, decisionCount));
+  const isAbort = ({ task, taskName, choice }) => choice === 'abort' && task === taskName;
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
+    element('time', { class: 'q-small', datetime: decision.at, title: moment(decision.at), text: shortTime(decision.at) }),
+    element('strong', { text: decision.person }),
     element('p', {},
-      element('strong', { text: decision.choice }), ` at ${decision.taskName}, by ${decision.person}, `,
-      element('time', { datetime: decision.at, text: moment(decision.at) })),
-    decision.comment ? element('blockquote', { text: decision.comment }) : null,
-    lazyDetails('What was shown', source,
+      ...(isAbort(decision) ? ['aborted the run'] : ['chose ', element('strong', { text: decision.label }), ` at ${decision.taskName}`]),
+      decision.comment ? `: \u201c${decision.comment}\u201d` : '.'),
+    isAbort(decision) ? null : lazyDetails('What was shown', source,
       async () => renderValue(await source.shownValues(decision.no)), { atOnce: true })));
 }
 
@@ -179,7 +244,7 @@ function truncationNote(newest, count) {
 
 function showNotes({ notes, noteCount }) {
   show(byId('notes-section'), notes.length > 0);
-  setText(byId('note-count'), truncationNote(notes, noteCount));
+  setText(byId('note-count'), truncationNote(notes, noteCount) || counted(noteCount, 'note', 'notes'));
   syncChildren(byId('notes'), notes, note => note.at + note.text, note => element('li', {},
     element('time', { class: 'q-quiet', datetime: note.at, text: moment(note.at) }),
     element('p', { text: note.text })));
@@ -226,7 +291,7 @@ function showCommandCount() {
   const loaded = commands.known.size;
   setText(byId('command-count'), commands.count > loaded ? `${loaded} of ${commands.count}` : String(loaded));
   show(byId('older'), commands.count > loaded);
-  setText(commands.empty, isSearch() ? 'No command is like that.' : 'No command has been sent yet.');
+  setText(commands.empty, isSearch() ? 'No command matches.' : 'No command has been sent yet.');
 }
 
 let typingTimer = null;
@@ -235,6 +300,8 @@ search.addEventListener('input', () => {
   typingTimer = setTimeout(() => runSearch().catch(showTrouble), TYPING_PAUSE_MILLIS);
 });
 search.addEventListener('submit', event => event.preventDefault());
+byId('show-changes').addEventListener('click', showChanges);
+byId('course').addEventListener('toggle', () => latest && diagram.render());
 
 byId('older').addEventListener('click', () => commands.loadOlder(searchFilter()).then(showCommandCount, showTrouble));
 
@@ -290,6 +357,18 @@ setInterval(() => {
     times.update(latest);
     steps.update(latest);
   }
+  showAges(page);
 }, 1000);
+
+// The stream of a run ends with the run, but the state of its cluster goes on changing.
+setInterval(() => {
+  if (latest?.run.ended && !source.isRecord && !document.hidden) {
+    follow();
+  }
+}, STATE_POLL_MILLIS);
+
 showTimes();
-source.follow(showRun, showTrouble);
+follow();
+if (location.hash === '#changes') {
+  showChanges();
+}

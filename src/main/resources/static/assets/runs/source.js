@@ -30,6 +30,15 @@ export class RunSource {
     return (await fetchOk(this.address('diagram', definition), 'application/xml')).text();
   }
 
+  plan() {
+    return fetchJson(this.address('plan.json'));
+  }
+
+  // Asks for a new state of the cluster.
+  async check(cluster) {
+    await fetchOk(urlOf(`clusters/${encodeURIComponent(cluster)}/check`), 'application/json', { method: 'POST' });
+  }
+
   shownValues(decision) {
     return fetchJson(this.address('decisions', decision));
   }
@@ -51,8 +60,8 @@ export class RunSource {
     return Date.now();
   }
 
-  // Calls onUpdate with the run now and after each change, until it has ended and is cleaned up. Calls onError when
-  // the run cannot be loaded or shown. Returns a function that stops following.
+  // Calls onUpdate with the run now and after each change, until it has ended, is cleaned up and its cluster is
+  // checked. Calls onError when the run cannot be loaded or shown. Returns a function that stops following.
   follow(onUpdate, onError) {
     const subscription = new RunSubscription(this, onUpdate, onError);
     return () => subscription.stop();
@@ -101,7 +110,7 @@ class RunSubscription {
       this.onError(error);
       setTimeout(() => this.latest === live && this.deliver(live), RETRY_MILLIS);
     });
-    if (live.run.state !== 'running' && live.kept !== 'cleaning' && live.kept !== 'stuck') {
+    if (live.run.state !== 'running' && live.kept !== 'cleaning' && live.kept !== 'stuck' && !live.cluster.checking) {
       this.stop();
     }
   }
@@ -143,13 +152,14 @@ export class RecordSource {
     return { ...run, drain: chosen, commands: this.newestFirst.slice(0, PORTION) };
   }
 
-  async commands({ text = '', node = '', step = '', how = '' }, { limit = PORTION, before = Infinity } = {}) {
+  async commands({ text = '', node = '', step = '', how = '', changed = '' }, { limit = PORTION, before = Infinity } = {}) {
     const searchText = text.trim().toLowerCase();
     const hasText = ({ line, detail, out, err }) =>
       [line, detail, out?.text, err?.text].some(each => each?.toLowerCase().includes(searchText));
     const matches = this.newestFirst.filter(command => (!node || command.node === node)
       && (!step || command.step === step)
       && (!how || tone(command) === how)
+      && (!changed || command.change)
       && hasText(command));
     return { commands: matches.filter(command => command.no < before).slice(0, limit), count: matches.length };
   }
@@ -158,6 +168,10 @@ export class RecordSource {
     const diagram = this.record.diagrams[definition];
     if (!diagram) throw new Error('it was deleted with its deployment.');
     return diagram;
+  }
+
+  async plan() {
+    return this.record.plan?.body.view;
   }
 
   async shownValues(decision) {

@@ -6,7 +6,7 @@ import { activeMillis } from './times.js';
 import { duration } from './words.js';
 
 const STEP_TAG = /^(task|.+Task|callActivity)$/;
-const STATE_REMARKS = { waits: 'waits for an answer', cancelled: 'interrupted', next: 'may follow' };
+const STATE_REMARKS = { waits: 'waits for an answer', cancelled: 'interrupted', next: '' };
 
 // A step this far above or below the start event handles an exception. It is listed only once the run reaches it.
 const LINE_TOLERANCE = 5;
@@ -24,7 +24,8 @@ export class Steps {
     this.live = live;
     this.mainLine ??= await this.source.diagram(instances[0].runbook.id).then(mainLineSteps, () => []);
     const reached = this.reachedSteps();
-    const ahead = run.ended ? [] : this.mainLine.filter(step => !reached.has(step.id));
+    const unreached = this.mainLine.filter(step => !reached.has(step.id));
+    const ahead = run.ended ? notRun(unreached, reached, this.mainLine, live.answer) : unreached;
     // A question inside a called process is listed at the calling step of the root process.
     const rootStep = ({ activity, instance }) => callChain(activity, instance, instances).at(-1).activity;
     const rootSteps = items => new Set(items.map(rootStep));
@@ -55,7 +56,7 @@ export class Steps {
     const [nameCell, durationCell, remarkCell] = item.children;
     item.className = `q-step-${state}`;
     setText(nameCell, step.name);
-    setText(durationCell, step.millis === undefined ? '' : duration(step.millis));
+    setText(durationCell, step.millis === undefined ? step.instead ?? '' : duration(step.millis));
     showText(remarkCell, this.remark(step, state, stepIds));
     item.setAttribute('aria-current', String(step.state === 'on'));
   }
@@ -69,14 +70,21 @@ export class Steps {
       return leftOut.get(step.id);
     }
     if (state === 'on' && drain?.left > 0 && drain.updated >= step.since) {
-      return `left: ${drain.left} of ${drain.total} ${drain.unit}`;
+      return drain.sentence || `left: ${drain.left} of ${drain.total} ${drain.unit}`;
     }
     const decision = decisions.find(each => each.task === step.id);
     if (decision) {
-      return `${decision.choice}, by ${decision.person}`;
+      return `${decision.label}, by ${decision.person}`;
     }
     return decided.has(step.id) ? 'a person decided, see Decisions' : '';
   }
+}
+
+// One row for the steps of the main line that a run did not get to.
+function notRun(unreached, reached, mainLine, answer) {
+  const interrupted = mainLine.findLast(step => reached.get(step.id)?.state === 'cancelled');
+  const names = interrupted && answer.tone === 'bad' ? unreached.filter(step => step.x > interrupted.x).map(step => step.name) : [];
+  return names.length > 0 ? [{ id: '', name: names.join(', '), instead: 'not run' }] : [];
 }
 
 function newItem() {

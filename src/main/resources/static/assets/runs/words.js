@@ -6,6 +6,8 @@ const TIME = new Intl.DateTimeFormat('sv', { timeStyle: 'medium', timeZone });
 const MINUTE = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'short', timeZone });
 const DATE_TIME = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'medium', timeZone });
 
+const AGE_UNITS = [['days', 86400], ['h', 3600], ['min', 60]];
+
 const BAR = new Intl.DateTimeFormat('en-GB', {
   weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit',
   timeZone, timeZoneName: 'short',
@@ -32,6 +34,39 @@ export const minute = time => MINUTE.format(new Date(time));
 export const moment = time => DATE_TIME.format(new Date(time));
 export const zoneName = time => BAR.formatToParts(new Date(time)).find(part => part.type === 'timeZoneName').value;
 export const capitalized = text => text.charAt(0).toUpperCase() + text.slice(1);
+
+export const counted = (count, one, many) => `${count} ${count === 1 ? one : many}`;
+
+// Such as "a, b and c", or "a, b and 7 more" beyond `most` names.
+export function listed(names, most, lastSeparator = ' and ') {
+  if (names.length > most) {
+    return `${names.slice(0, most).join(', ')} and ${names.length - most} more`;
+  }
+  return names.length > 1 ? names.slice(0, -1).join(', ') + lastSeparator + names.at(-1) : names.join('');
+}
+
+// Hours and minutes, with the date unless it is today. A saved record is read on another day, so it always has the date.
+export function shortTime(time) {
+  const [day, hours] = minute(time).split(' ');
+  const isToday = minute(Date.now()).startsWith(day) && !('selfContained' in document.documentElement.dataset);
+  return isToday ? hours : `${day} ${hours}`;
+}
+
+function ageText(time) {
+  const seconds = Math.max(0, Math.floor((Date.now() - new Date(time)) / 1000));
+  const [unit, size] = AGE_UNITS.find(([, each]) => seconds >= 2 * each) ?? ['s', 1];
+  return `${Math.floor(seconds / size)} ${unit} ago`;
+}
+
+// An element such as "40 s ago", which showAges() keeps up to date.
+export function age(time) {
+  return Object.assign(document.createElement('time'),
+    { className: 'q-age', dateTime: time, title: moment(time), textContent: ageText(time) });
+}
+
+export function showAges(root) {
+  root.querySelectorAll('.q-age').forEach(time => { time.textContent = ageText(time.dateTime); });
+}
 
 export function duration(millis) {
   if (millis < 1000) {

@@ -8,6 +8,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,28 @@ interface RunCommandCases extends TidyUpRuns {
         assertThat(older.at("/commands/0/out/text").asText()).hasSize(4096);
         assertThat(older.at("/commands/0/out/bytes").asLong()).isEqualTo(5000);
         assertThat(older.at("/commands/0/out/cut").asBoolean()).isTrue();
+    }
+
+    @Test
+    default void findsWhatChangedSomethingInARunAndAcrossRuns() {
+        String probing = start("because");
+        recordOutput(probing, "uptime", "");
+        String run = start("because");
+        List.of("uptime", "shutdown -h now", "power state", "power on").forEach(line -> recordOutput(run, line, ""));
+        execute("update command set kind = 'last_act' where root_id = ? and line like 'shutdown%'", run);
+        execute("update command set kind = 'power' where root_id = ? and line like 'power%'", run);
+
+        JsonNode changes = json("aude", "/runs/" + run + "/commands?changed=yes");
+
+        assertThat(changes.at("/commands").findValuesAsText("line")).containsExactly("power on", "shutdown -h now");
+        assertThat(changes.at("/count").asInt()).isEqualTo(2);
+        assertThat(live("aude", run).at("/commands").findValuesAsText("change"))
+                .containsExactly("true", "false", "true", "false");
+        assertThat(get("aude", "/runs?changed=yes").body())
+                .contains(run + "#changes")
+                .doesNotContain(probing);
+        assertThat(get("aude", "/runs/" + run + "/commands?changed=perhaps").statusCode())
+                .isEqualTo(400);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How pages are made, and who may see them. Run by {@link RunsIT}. */
@@ -95,6 +96,35 @@ interface RunPageCases extends TidyUpRuns {
         assertThat(post("olga", "/runs/" + run + "/next", "").body())
                 .contains("No runbook follows the end of this run.");
         assertThat(post("olga", "/runs/nope/next", "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    default void anAuditorMayNotStartARemedyOrRepeatARun() {
+        assertThat(post("aude", "/runs/remedy?cluster=ovs-lab&runbook=open-vstorage-restart", "")
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(post("aude", "/runs/" + start("because") + "/again", "").statusCode())
+                .isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cluster=nowhere&runbook=open-vstorage-restart, 404, nowhere",
+        "cluster=ovs-lab&runbook=tidy-up, 400, tidy-up",
+        "cluster=ovs-lab&runbook=open-vstorage-restart&node=ce-1, 400, ce-1",
+        "cluster=ovs-lab, 400, runbook"
+    })
+    default void refusesARemedyThatDoesNotFitItsCluster(String query, int status, String named) {
+        HttpResponse<String> answer = post("olga", "/runs/remedy?" + query, "");
+
+        assertThat(answer.statusCode()).isEqualTo(status);
+        assertThat(answer.body()).contains("&#39;" + named + "&#39;");
+    }
+
+    @Test
+    default void doesNotRepeatARunThatIsAtWork() {
+        assertThat(post("olga", "/runs/" + start("because") + "/again", "").statusCode())
+                .isEqualTo(409);
     }
 
     /** Without an icon link, a browser requests {@code /favicon.ico}, which does not exist. */

@@ -43,12 +43,12 @@ public final class RepeatedRun {
         this.startable = startable;
     }
 
-    /** Returns empty if the run is active, if its runbook is gone, or if a power failure started it. */
+    /** Returns empty if the runbook is gone, or if a power failure started the run. */
     public Optional<StartButton> button(RunFacts run) {
         String runbook = run.runbook().key();
-        boolean repeatable = !run.isActive()
-                && startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook))
-                && !isOfPowerFailure(run.id());
+        boolean repeatable =
+                startable.runbooks().stream().anyMatch(each -> each.key().equals(runbook))
+                        && !isOfPowerFailure(run.id());
         String action = "/runs/%s/again".formatted(run.id());
         return repeatable ? Optional.of(new StartButton(NAME, PURPOSE, runbook, run.node(), action)) : Optional.empty();
     }
@@ -77,6 +77,14 @@ public final class RepeatedRun {
     public boolean isLast(RunFacts run) {
         RunQuery ofCluster = RunQuery.of(Map.of("cluster", run.cluster(), "kind", "maintenance"), ZoneOffset.UTC);
         return search.all(ofCluster, 1).equals(List.of(run.id()));
+    }
+
+    /** Whether a run has taken the lock of the cluster since this one started. */
+    public boolean hasSuccessor(RunFacts run) {
+        String since = run.started().plusMillis(1).toString();
+        RunQuery later =
+                RunQuery.of(Map.of("cluster", run.cluster(), "kind", "maintenance", "from", since), ZoneOffset.UTC);
+        return !search.all(later, 1).isEmpty();
     }
 
     /** Returns the variables that the run was started with. */

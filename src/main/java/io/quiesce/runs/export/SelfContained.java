@@ -50,6 +50,8 @@ record SelfContained(List<String> libraries, String script, String style, String
                         "runs/bar.css",
                         "runs/run.css",
                         "runs/answer.css",
+                        "runs/signs.css",
+                        "runs/plan.css",
                         "runs/print.css")
                 .map(SelfContained::asset)
                 .collect(Collectors.joining("\n"));

@@ -46,11 +46,14 @@ public final class ClusterNodes {
         return nodes;
     }
 
-    /** Returns the nodes of the run's cluster; empty if a node was probed after the run and its clean-up. */
-    List<NodeSeen> duringOrRightAfter(RunFacts run) {
-        List<NodeSeen> nodes = all().getOrDefault(run.cluster(), List.of());
+    List<NodeSeen> of(String cluster) {
+        return all().getOrDefault(cluster, List.of());
+    }
+
+    /** Whether no node was probed after the run and its clean-up. */
+    static boolean areOfRun(List<NodeSeen> nodes, RunFacts run) {
         Instant over = run.ended() == null ? Instant.MAX : run.ended().plus(AFTERWARDS);
-        return nodes.stream().anyMatch(node -> node.at() != null && node.at().isAfter(over)) ? List.of() : nodes;
+        return nodes.stream().noneMatch(node -> node.at() != null && node.at().isAfter(over));
     }
 
     /** Maps each node to its remaining work. The map is empty until the plan is approved. */

@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * ISO-8601 in UTC, and null means that the event has not happened. A count includes the entries that are not listed.
  *
  * @param answer the summary at the top of the page
- * @param nodes the last known state of the cluster's nodes; empty if a node was probed after the run
+ * @param cluster the state of the cluster and what to start next; empty while the run is at work
+ * @param plan the answer of the plan; null unless the run waits for its approval or was plan-only
+ * @param nodes the last known state of the cluster's nodes; empty if that is no longer how the run left them
  * @param ahead the remaining work for each node; empty if the run has ended or its plan switches no node
  * @param instances the process instances of the run, the root first, then in the order of their start
  * @param tasks the user tasks that wait for a person, the oldest first
@@ -41,6 +43,8 @@ import org.jspecify.annotations.Nullable;
 public record LiveRun(
         RunFacts run,
         RunSummary answer,
+        ClusterView cluster,
+        @Nullable PlanAnswer plan,
         List<NodeSeen> nodes,
         Map<String, String> ahead,
         List<RunInstance> instances,
@@ -76,8 +80,8 @@ public record LiveRun(
         notes = List.copyOf(notes);
     }
 
-    /** Whether the run is active or its clean-up is unfinished. */
+    /** Whether the run is active, its clean-up is unfinished, or its cluster is being checked. */
     boolean mayChange() {
-        return run.isActive() || kept == KeptReason.cleaning || kept == KeptReason.stuck;
+        return run.isActive() || kept == KeptReason.cleaning || kept == KeptReason.stuck || cluster.checking();
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.runs.live;
 
+import io.quiesce.runs.control.KeptReason;
 import io.quiesce.runs.evidence.CommandQuery;
 import io.quiesce.runs.evidence.DrainChart;
 import io.quiesce.runs.evidence.Evidence;
@@ -64,14 +65,12 @@ public final class RunReader {
      */
     public Optional<LiveRun> read(String runId, int commands, @Nullable String drain) {
         return inOneTransaction(
-                runId,
-                RunList.MAX_INSTANCES,
-                instances -> live(runId, instances, bounded(commands), MAX_ENTRIES, drain));
+                runId, RunList.MAX_INSTANCES, instances -> live(runId, instances, bounded(commands), drain, false));
     }
 
     /** Reads a run with all its entries but without its commands; empty if there is no such run. */
     public Optional<LiveRun> readInFull(String runId) {
-        return inOneTransaction(runId, ALL, instances -> live(runId, instances, 0, ALL, null));
+        return inOneTransaction(runId, ALL, instances -> live(runId, instances, 0, null, true));
     }
 
     /**
@@ -120,21 +119,28 @@ public final class RunReader {
             String runId,
             List<HistoricProcessInstance> instances,
             int commands,
-            int entries,
-            @Nullable String wantedDrain) {
+            @Nullable String wantedDrain,
+            boolean inFull) {
+        int entries = inFull ? ALL : MAX_ENTRIES;
         RunProgress progress = progress(runId, instances);
         RunFacts run = progress.run();
-        List<NodeSeen> sightings = nodes.duringOrRightAfter(run);
+        KeptReason kept = obstacles.toFreeCluster(run);
+        List<NodeSeen> latest = nodes.of(run.cluster());
+        RunSummaries.Top top = summaries.of(progress, latest, kept, inFull);
+        boolean isPresent = (top.cluster().leads() && !inFull) || ClusterNodes.areOfRun(latest, run);
+        List<NodeSeen> sightings = isPresent ? latest : List.of();
         return new LiveRun(
                 run,
-                summaries.of(progress),
+                top.summary(),
+                top.cluster(),
+                top.plan(),
                 sightings,
                 run.isActive() ? nodes.workAhead(runId, sightings, progress.awaitedDrain()) : Map.of(),
                 progress.instances(),
                 progress.tasks(),
                 obstacles.toAbort(run),
                 obstacles.toProgress(run),
-                obstacles.toFreeCluster(run),
+                kept,
                 wantedDrain == null ? progress.latestDrain() : drain(runId, progress.drains(), wantedDrain),
                 progress.drains(),
                 evidence.commands(runId, CommandQuery.ALL, commands, NEWEST, progress.labels()),

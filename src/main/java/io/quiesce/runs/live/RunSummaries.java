@@ -1,62 +1,71 @@
 package io.quiesce.runs.live;
 
 import io.quiesce.execution.Work;
-import io.quiesce.runs.control.RepeatedRun;
-import io.quiesce.runs.history.NextRunbook;
+import io.quiesce.runs.control.KeptReason;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.history.RunState;
+import io.quiesce.runs.history.RunbookEnd;
+import io.quiesce.runs.history.RunbookEnds;
 import io.quiesce.runs.history.StartableRunbooks;
-import io.quiesce.runs.search.LastRuns;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Makes the summary at the top of a run's page, and chooses the runbook to offer next. Thread-safe. */
+/** Makes the top of a run's page: the summary, the state of the cluster, and the answer of a plan. Thread-safe. */
 @Component
 final class RunSummaries {
 
     private final RunList runs;
-    private final LastRuns lastRuns;
-    private final RepeatedRun again;
+    private final ClusterViews clusters;
+    private final PlanAnswers plans;
     private final StartableRunbooks startable;
     private final Work work;
     private final Clock clock;
 
     RunSummaries(
-            RunList runs, LastRuns lastRuns, RepeatedRun again, StartableRunbooks startable, Work work, Clock clock) {
+            RunList runs,
+            ClusterViews clusters,
+            PlanAnswers plans,
+            StartableRunbooks startable,
+            Work work,
+            Clock clock) {
         this.runs = runs;
-        this.lastRuns = lastRuns;
-        this.again = again;
+        this.clusters = clusters;
+        this.plans = plans;
         this.startable = startable;
         this.work = work;
         this.clock = clock;
     }
 
-    RunSummary of(RunProgress progress) {
-        RunFacts run = progress.run();
-        RunSummary summary = RunSummary.of(
-                run,
-                progress.tasks(),
-                progress.hasIncident(),
-                progress.latestDrain(),
-                progress.spans(),
-                startable.ends(),
-                now());
-        if (run.isActive()) {
-            return work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary;
-        }
-        return withOffer(runs.endReason(run.id()).map(summary::withReason).orElse(summary), run);
-    }
+    /** @param plan null unless the run waits for its approval or was plan-only */
+    record Top(RunSummary summary, ClusterView cluster, @Nullable PlanAnswer plan) {}
 
-    private RunSummary withOffer(RunSummary summary, RunFacts run) {
-        Optional<NextRunbook> repetition = again.button(run)
-                .filter(any -> again.isRejected(run))
-                .map(button -> new NextRunbook(button.runbook(), button.label(), button.purpose()));
-        if (repetition.isPresent() && again.isLast(run)) {
-            return summary.followedBy(repetition.get());
+    /** @param forRecord whether to tell how the run left the cluster, instead of how the cluster is now */
+    Top of(RunProgress progress, List<NodeSeen> nodes, @Nullable KeptReason kept, boolean forRecord) {
+        RunFacts run = progress.run();
+        RunbookEnds ends = startable.ends();
+        RunSummary summary = RunSummary.of(
+                run, progress.tasks(), progress.hasIncident(), progress.latestDrain(), progress.spans(), ends, now());
+        boolean planOnly = run.state() == RunState.planned;
+        if (planOnly || plans.isAskedIn(progress.tasks())) {
+            Optional<PlanAnswer> plan = plans.of(run, nodes, ends.runbooks());
+            if (plan.isPresent()) {
+                ClusterView cluster = forRecord ? ClusterView.NONE : clusters.atPlan(run, plan.get());
+                return new Top(summary.about(plan.get(), planOnly, cluster.button()), cluster, plan.get());
+            }
         }
-        return summary.next() == null || lastRuns.determinesState(run) ? summary : summary.superseded();
+        Instant ended = run.ended();
+        if (ended == null) {
+            return new Top(work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary, ClusterView.NONE, null);
+        }
+        ClusterView cluster =
+                forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);
+        boolean leavesWork = ends.of(run).flatMap(RunbookEnd::next).isPresent();
+        return new Top(summary.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
     }
 
     /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */

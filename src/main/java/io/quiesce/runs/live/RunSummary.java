@@ -1,6 +1,8 @@
 package io.quiesce.runs.live;
 
+import io.quiesce.plan.Caution;
 import io.quiesce.plan.Debt;
+import io.quiesce.runs.control.StartButton;
 import io.quiesce.runs.evidence.DrainChart;
 import io.quiesce.runs.evidence.SpanKind;
 import io.quiesce.runs.evidence.TimelineSpan;
@@ -12,6 +14,7 @@ import io.quiesce.runs.history.Tone;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,12 +23,16 @@ import org.jspecify.annotations.Nullable;
  * The summary at the top of a run's page: the status, the current or last activity, and the advice. Pure.
  *
  * @param word the label of the status icon
+ * @param sentence where the run is, or how it ended
+ * @param headline the state of the cluster if this run left it so, or what its plan asks; otherwise the sentence
+ * @param todo may be empty if a button or a caution says it all
  * @param next the runbook to offer next; null if there is none
  */
-public record RunSummary(Tone tone, String word, String sentence, String todo, @Nullable NextRunbook next) {
+public record RunSummary(
+        Tone tone, String word, String sentence, String headline, String todo, @Nullable NextRunbook next) {
 
     private static final String BROKEN = "%s: a step broke, and the run does not go on by itself.";
-    private static final String TRY_AGAIN = "Read below what broke. Mend the cause, then choose Try again.";
+    private static final String TRY_AGAIN = "Read below what broke. Fix the cause, then choose Try again.";
     private static final String ANSWER = "Answer below. The run stands still until somebody does.";
     private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
 
@@ -35,7 +42,7 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
     private RunSummary(Tone tone, String sentence, String todo) {
-        this(tone, tone.label(), sentence, todo, null);
+        this(tone, tone.label(), sentence, sentence, todo, null);
     }
 
     /**
@@ -66,38 +73,82 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
                 : new RunSummary(Tone.waits, sentence, ANSWER);
     }
 
-    /** Returns a copy that offers no next runbook, for a run that later runs have superseded. */
-    RunSummary superseded() {
-        return new RunSummary(tone, word, sentence, "Nothing. Other runs came after this one.", null);
+    /**
+     * Puts the state of the cluster first, for a run that has ended.
+     *
+     * @param reason why the run ended without its work done, if a step said so
+     * @param leavesWork whether the run's end names a runbook to follow, as that of a shutdown does
+     */
+    RunSummary after(RunFacts run, ClusterView cluster, Optional<String> reason, boolean leavesWork) {
+        ShownState state = cluster.leads() ? cluster.state() : null;
+        boolean isUnexpected = state != null && !state.problems().isEmpty() && !leavesWork;
+        Tone shown = tone == Tone.good && isUnexpected ? Tone.remarks : tone;
+        return new RunSummary(
+                shown,
+                shown.label(),
+                sentence,
+                state == null ? sentence : state.headline(),
+                reason.orElseGet(() -> advice(run, cluster, state)),
+                nextOf(cluster.button()));
     }
 
-    RunSummary followedBy(NextRunbook other) {
-        return new RunSummary(tone, word, sentence, todo, other);
+    private String advice(RunFacts run, ClusterView cluster, @Nullable ShownState state) {
+        if (cluster.heldBy() != null) {
+            return "Another run is working on %s.".formatted(run.cluster());
+        }
+        if (cluster.cautions().stream().anyMatch(Caution::isOpen)) {
+            return "";
+        }
+        if (tone == Tone.remarks) {
+            return todo;
+        }
+        if (cluster.button() != null) {
+            return tone == Tone.good ? "When your work is done:" : "";
+        }
+        if (cluster.checking() && cluster.state() == null) {
+            return "Wait until the state is checked.";
+        }
+        if (state != null) {
+            return state.problems().isEmpty() ? "Nothing." : "Read below what is still in effect.";
+        }
+        return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
+    }
+
+    /** Puts the answer of a plan first, for a run that waits for its approval or that was plan-only. */
+    RunSummary about(PlanAnswer plan, boolean planOnly, @Nullable StartButton remedy) {
+        if (plan.blocked()) {
+            String advice = remedy == null ? "Fix what blocks the plan, then check again." : "";
+            return new RunSummary(Tone.bad, "Blocked", sentence, plan.headline(), advice, nextOf(remedy));
+        }
+        if (!planOnly) {
+            return new RunSummary(tone, word, sentence, plan.headline() + "?", todo, null);
+        }
+        boolean isReady = tone == Tone.good;
+        String verdict = isReady ? ": the plan could be approved." : ": the plan has warnings.";
+        String advice = isReady ? "Nothing." : "Read the warnings. An approver would have to accept them.";
+        return new RunSummary(tone, isReady ? "Ready" : "Warnings", sentence, plan.headline() + verdict, advice, null);
+    }
+
+    private static @Nullable NextRunbook nextOf(@Nullable StartButton button) {
+        return button == null ? null : new NextRunbook(button.runbook(), button.label(), button.purpose());
     }
 
     /** Adds that a step waits for a free worker. Changes nothing if the run needs a person. */
     RunSummary waitingForTurn() {
         String turn = " A step waits for its turn, because Quiesce already does as many as its settings allow.";
-        return tone == Tone.work ? new RunSummary(tone, word, sentence + turn, todo, next) : this;
-    }
-
-    /** Replaces the advice with the reason for the outcome. */
-    RunSummary withReason(String reason) {
-        return new RunSummary(tone, word, sentence, reason, next);
+        return tone == Tone.work ? new RunSummary(tone, sentence + turn, todo) : this;
     }
 
     private static RunSummary ofEnded(RunFacts run, RunbookEnds ends) {
         Tone tone = run.tone(ends.of(run));
-        NextRunbook next = ends.next(run).orElse(null);
         String sentence = "%s: %s.".formatted(run.place(), Objects.requireNonNullElse(run.ending(), "ended"));
         String todo =
                 switch (tone) {
                     case remarks -> debtAdvice(run.owed());
                     case bad -> "Read the decisions and notes below for the reason.";
-                    default ->
-                        next == null ? "Nothing." : "When your work is done, choose \"%s\".".formatted(next.name());
+                    default -> "Nothing.";
                 };
-        return new RunSummary(tone, tone.label(), sentence, todo, next);
+        return new RunSummary(tone, sentence, todo);
     }
 
     private static String debtAdvice(List<Debt> owed) {
@@ -106,7 +157,9 @@ public record RunSummary(Tone tone, String word, String sentence, String todo, @
                 .distinct()
                 .limit(MAX_NAMED)
                 .collect(Collectors.joining("; "));
-        return things.isEmpty() ? "Read the notes below for what is left to do." : "Look after %s.".formatted(things);
+        return things.isEmpty()
+                ? "Read the notes below for what is left to do."
+                : "Still to do by hand: %s.".formatted(things);
     }
 
     /** Returns the name of the latest active phase, or else of the latest active step, or else of the runbook. */

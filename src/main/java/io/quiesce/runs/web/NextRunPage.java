@@ -7,6 +7,7 @@ import io.quiesce.runs.control.StartButton;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.history.RunState;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.search.LastRuns;
 import io.quiesce.runs.visitor.Privilege;
@@ -84,8 +85,12 @@ final class NextRunPage {
     String again(@PathVariable String runId, Visitor visitor) {
         visitor.require(Privilege.START);
         RunFacts run = find(runId);
-        StartButton button =
-                again.button(run).orElseThrow(() -> RunRefused.notNow("This run cannot be started again."));
+        StartButton button = again.button(run)
+                .filter(any -> !run.isActive())
+                .orElseThrow(() -> RunRefused.notNow("This run cannot be started again."));
+        if (run.state() == RunState.planned) {
+            return toRun(starter.start(button.runbook(), again.values(runId)));
+        }
         return toRun(starter.begunBy(button, run.cluster()).orElseGet(() -> {
             requireCurrent(again.isLast(run), run);
             return starter.start(button.runbook(), again.values(runId));

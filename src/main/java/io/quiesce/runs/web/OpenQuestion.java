@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param groups the groups whose members may answer
  * @param person the assignee; null if the task is unclaimed
  * @param mayAnswer whether the requesting user may answer
+ * @param mayStart whether that user may start a run, such as the remedy of a blocked plan
  * @param whyNot why that user may not answer; empty if the user may
  * @param title the heading of the form, or else the name of the task
  * @param plan the plan that the question approves; null for other questions
@@ -30,6 +31,7 @@ record OpenQuestion(
         List<String> groups,
         @Nullable String person,
         boolean mayAnswer,
+        boolean mayStart,
         String whyNot,
         String title,
         List<FormPart> parts,
@@ -38,7 +40,7 @@ record OpenQuestion(
         List<FormField> fields,
         @Nullable QuestionPlan plan) {
 
-    OpenQuestion(OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan) {
+    OpenQuestion(OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan, boolean mayStart) {
         this(
                 task.id(),
                 asked.question(),
@@ -47,6 +49,7 @@ record OpenQuestion(
                 task.groups(),
                 task.assignee(),
                 asked.mayAnswer(),
+                mayStart,
                 asked.whyNot(),
                 asked.title().isEmpty() ? task.name() : asked.title(),
                 asked.parts(),

@@ -68,7 +68,7 @@ final class QuestionApi {
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
                     .ifPresent(question -> open.add(
-                            new OpenQuestion(task, question, plans.of(task.id()).orElse(null))));
+                            new OpenQuestion(task, question, plans.of(task.id()).orElse(null), visitor.mayStart())));
         }
         return open;
     }

@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;
@@ -24,13 +25,21 @@ final class RunPages {
     private final RefusedAttempts attempts;
     private final DeletedHistory deleted;
     private final WholePlans plans;
+    private final Inventory inventory;
 
-    RunPages(RunReader reader, RunList runs, RefusedAttempts attempts, DeletedHistory deleted, WholePlans plans) {
+    RunPages(
+            RunReader reader,
+            RunList runs,
+            RefusedAttempts attempts,
+            DeletedHistory deleted,
+            WholePlans plans,
+            Inventory inventory) {
         this.reader = reader;
         this.runs = runs;
         this.attempts = attempts;
         this.deleted = deleted;
         this.plans = plans;
+        this.inventory = inventory;
     }
 
     @GetMapping("/runs/{runId}")
@@ -41,6 +50,10 @@ final class RunPages {
         model.addAttribute("hasPlan", plans.exists(runId));
         model.addAttribute("answer", live.answer());
         model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
+        model.addAttribute(
+                "mayCheck",
+                visitor.has(Privilege.CHECK)
+                        && inventory.cluster(live.run().cluster()).isPresent());
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
         model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "run";

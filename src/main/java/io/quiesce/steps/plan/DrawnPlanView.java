@@ -22,8 +22,11 @@ final class DrawnPlanView {
         drawn.findings()
                 .forEach(finding -> findings.add(
                         finding.severity() == FindingSeverity.INFORMS ? findings.size() : 0, ShownFinding.of(finding)));
-        return view.with(
-                view.steps().isEmpty() ? numbered(drawn.rows()) : around(view.steps(), drawn.rows()), findings);
+        List<DrawnRow> rows = drawn.rows().stream()
+                .filter(row -> row.mark() != RowMark.NONE
+                        || !drawn.idle().contains(row.details().path()))
+                .toList();
+        return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows), findings);
     }
 
     /** Only a step that is still to come gets a number. */

@@ -63,7 +63,7 @@ final class ActsOfDiagram implements DrawnActs {
             }
         }
         List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(runId));
-        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings, plan.scripts());
+        return new DrawnPlan(ShippedDifferences.marked(rows, shipped), findings, plan.scripts(), plan.idle());
     }
 
     private static List<DrawnRow> withStatus(List<DrawnRow> rows, List<DrawnAct> acts, SentPaths sent) {

@@ -25,6 +25,7 @@ import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class DrawnPlanner {
     private final List<Finding> findings = new ArrayList<>();
 
     private final Map<String, String> scriptTexts = new HashMap<>();
+    private final Set<List<String>> idle = new HashSet<>();
 
     private DrawnPlanner(RunScope scope, Map<String, List<String>> values) {
         this.scope = scope;
@@ -68,7 +70,7 @@ public final class DrawnPlanner {
         acts.forEach(planner::expectAnswer);
         acts.stream().filter(act -> SharedSteps.isListed(act.bean())).forEach(planner::add);
         planner.findings.addAll(scope.leaveOut().findings(scope.cluster()));
-        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts);
+        return new DrawnPlan(planner.rows, planner.findings, planner.scriptTexts, planner.idle);
     }
 
     private void expectAnswer(DrawnAct act) {
@@ -113,7 +115,17 @@ public final class DrawnPlanner {
         }
     }
 
+    /** An application step sends nothing to a node on which the inventory allows no application. */
+    private void noteIfIdle(DrawnAct act) {
+        List<String> nodes = scope.remainingNodes(act.input("nodes"));
+        if (scope.remainingApplications().stream()
+                .noneMatch(each -> nodes.stream().anyMatch(each::mayRunOn))) {
+            idle.add(act.path());
+        }
+    }
+
     private void addHalt(DrawnAct act) {
+        noteIfIdle(act);
         List<Application> applications = scope.remainingApplications();
         addCheck(act, Part.RUNNING, lines(applications, Application::running));
         String halting = applications.isEmpty()
@@ -123,6 +135,7 @@ public final class DrawnPlanner {
     }
 
     private void addStart(DrawnAct act) {
+        noteIfIdle(act);
         List<Application> applications = new ArrayList<>(scope.remainingApplications());
         Collections.reverse(applications);
         addCheck(act, Part.RUNNING, lines(applications, Application::running));

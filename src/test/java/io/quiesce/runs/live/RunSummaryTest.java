@@ -3,8 +3,13 @@ package io.quiesce.runs.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.basics.Json;
+import io.quiesce.plan.Caution;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
+import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
+import io.quiesce.runs.control.StartButton;
 import io.quiesce.runs.evidence.DrainChart;
 import io.quiesce.runs.evidence.SpanKind;
 import io.quiesce.runs.evidence.TimelineSpan;
@@ -149,11 +154,56 @@ class RunSummaryTest {
 
     @Test
     void tellsHowItEndedAndWhatMakesSenseNext() {
-        RunSummary answer = over(RunState.ended, "End_Off", List.of());
+        StartButton button = new StartButton("Start it again", "Brings it back.", "x-up", "", "/runs/4711/next");
+        ClusterView unchecked = new ClusterView(null, false, null, false, null, button, List.of(), List.of());
+
+        RunSummary answer = after(unchecked, true);
 
         assertThat(answer.tone()).isEqualTo(Tone.good);
-        assertThat(answer.sentence()).isEqualTo("ovs: It is off.");
+        assertThat(answer.sentence()).isEqualTo("ovs: It is off.").isEqualTo(answer.headline());
         assertThat(answer.next()).isEqualTo(new NextRunbook("x-up", "Start it again", "Brings it back."));
+    }
+
+    private static RunSummary after(ClusterView cluster, boolean leavesWork) {
+        return over(RunState.ended, "End_Off", List.of())
+                .after(run(RunState.ended, "End_Off", "It is off", List.of()), cluster, Optional.empty(), leavesWork);
+    }
+
+    private static ClusterView left(CheckStatus status, Caution... cautions) {
+        CheckResult result = CheckResult.of("OSDs", "ovs", status, "5 of 5 OSDs are down");
+        ShownState state = ShownState.of(new ClusterState("ovs", "status", THEN, List.of(result)));
+        return new ClusterView(state, true, null, false, null, null, List.of(), List.of(cautions));
+    }
+
+    @Test
+    void theStateIsTheHeadlineAndTheSentenceStillTellsTheEnd() {
+        RunSummary answer = after(left(CheckStatus.CRITICAL), true);
+
+        assertThat(answer.headline()).isEqualTo("ovs serves no data: 5 of 5 OSDs are down.");
+        assertThat(answer.sentence()).isEqualTo("ovs: It is off.");
+        assertThat(answer.tone()).isEqualTo(Tone.good);
+    }
+
+    @Test
+    void aRunThatShouldHaveBroughtAllBackIsNotPlainlyDoneWhileAProblemStays() {
+        assertThat(after(left(CheckStatus.WARNING), false).tone()).isEqualTo(Tone.remarks);
+        assertThat(after(left(CheckStatus.OK), false).tone()).isEqualTo(Tone.good);
+    }
+
+    @Test
+    void neverAdvisesNothingBesideAnOpenWarning() {
+        Caution ports = Caution.warning("ovs", "n3", "gab", "Close the GAB ports of n3 before it reboots.");
+
+        assertThat(after(left(CheckStatus.OK), true).todo()).isEqualTo("Nothing.");
+        assertThat(after(left(CheckStatus.OK, ports), true).todo()).isEmpty();
+    }
+
+    @Test
+    void aBlockedPlanNamesWhatCannotBeDoneAndTheNodeThatIsOff() {
+        assertThat(PlanAnswer.blockedHeadline(Optional.of("Stop ce-2"), "", "ce-1"))
+                .isEqualTo("Cannot stop ce-2 while ce-1 is off.");
+        assertThat(PlanAnswer.blockedHeadline(Optional.empty(), "Patch on db/db-1", null))
+                .isEqualTo("Patch on db/db-1 is blocked.");
     }
 
     @Test

@@ -108,6 +108,8 @@ class AskedInBrowserIT {
         pages.press(Keys.ENTER);
 
         pages.sees(By.id("decisions"), "it hangs");
+        pages.sees(By.id("decisions"), "chose Withdraw at Confirm force");
+        pages.unfoldDetails();
         pages.sees(By.id("notes"), "nina withdrew");
         pages.seesNoError();
     }
@@ -124,6 +126,7 @@ class AskedInBrowserIT {
         runtime.createMessageCorrelation("AskDrained").processInstanceId(run).correlate();
 
         pages.waitUntil(page -> !page.findElement(By.id("questions")).getText().contains("Confirm force"));
+        pages.unfoldDetails();
         pages.sees(By.id("notes"), "'Confirm force' closed by itself");
         pages.seesNoError();
     }

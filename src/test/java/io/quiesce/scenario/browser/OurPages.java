@@ -49,6 +49,16 @@ public record OurPages(RealBrowser browser) {
         browser.driver().get(record.toUri().toString());
     }
 
+    /** Unfolds the sections at the end of a run's page. */
+    public void unfoldDetails() {
+        // the first update of the page sets what is folded
+        waitUntil(page -> !page.findElement(By.id("command-total"))
+                .getDomProperty("textContent")
+                .isEmpty());
+        browser.driver()
+                .executeScript("document.querySelectorAll('#course, .q-fold').forEach(each => { each.open = true; })");
+    }
+
     public void onASmallScreen() {
         browser.driver()
                 .executeCdpCommand(

@@ -204,6 +204,90 @@ class PageScriptsIT {
                 .isEqualTo(List.of("no button", "Something blocks this plan.", "ask-first", "Touch nothing."));
     }
 
+    /** Defines {@code askAbout}, which shows the approval of a plan with these checks. */
+    private static final String PLAN = ASK
+            + """
+            const at = new Date().toISOString();
+            const remedy = { label: 'Start n1', action: '/runs/remedy?node=n1' };
+            const check = (name, subject, status, severity) =>
+              ({ name, subject, status, severity, sentence: `<b>${name}</b>`, objects: [], command: 'check', output: '' });
+            questions.live = { run: { cluster: 'c', started: at }, nodes: [], cluster: {}, plan: {
+              headline: 'Stop n2', madeAt: at, remedies: [{ check: 'Quorum', subject: 'c', blocks: true, button: remedy }] } };
+            const askAbout = (checks, findings = []) => ask({
+              mayStart: true, choices: [{ value: 'approve', label: 'Approve' }, { value: 'reject', label: 'Reject' }],
+              plan: { whole: '/plan', view: { hash: 'h', title: 'Stop', steps: [], checks, findings: [...findings,
+                ...checks.filter(each => each.severity).map(each => ({ ...each, code: 'check.result', text: each.sentence }))] } },
+            });
+            const texts = selector => [...document.querySelectorAll(selector)].map(each => each.textContent);
+            """;
+
+    @Test
+    void listsChecksAndFindingsWorstFirstAndPassedChecksOnOneLine() {
+        String script =
+                """
+                askAbout([check('Clock', 'n1', 'warning', 'needs consent'), check('Clock', 'n2', 'warning', 'needs consent'),
+                  check('Flags', 'c', 'ok'), check('Disks', 'n1', 'ok'), check('Disks', 'n2', 'ok')],
+                  [{ severity: 'informs', subject: 'n1', text: 'Is up.' }, { severity: 'blocks', subject: 'n3', text: 'Is silent.' }]);
+                return [texts('.plan-findings .plan-label'), texts('.plan-findings :is(.plan-wide, .plan-both)')];
+                """;
+
+        assertThat(run(PLAN + script))
+                .isEqualTo(List.of(
+                        List.of("Critical", "Warning", "Note", "OK"),
+                        List.of("Is silent.", "n1, n2: <b>Clock</b>", "Is up.", "Flags, Disks")));
+    }
+
+    @Test
+    void keepsApproveDisabledUntilEachWarningIsTicked() {
+        String script =
+                """
+                askAbout([check('Clock', 'c', 'warning', 'needs consent')], [{ severity: 'needs consent', subject: 'n1', text: 'Risk.' }]);
+                const disabled = () => document.querySelector('[data-choice=approve] button').disabled;
+                return [disabled(), ...[...document.querySelectorAll('.ask-ticks input')].map(box => { box.click(); return disabled(); })];
+                """;
+
+        assertThat(run(PLAN + script)).isEqualTo(List.of(true, true, false));
+    }
+
+    @Test
+    void theRemedyOfABlockedPlanRejectsItAndStartsOnceTheClusterIsFree() {
+        String script =
+                """
+                const events = [];
+                const states = [{ run: {} }, { run: { ended: at }, kept: 'cleaning' }, { run: { ended: at }, kept: null }];
+                questions.source = {
+                  post: async (path, { decision }) => events.push(decision),
+                  live: async () => { events.push('poll'); return states.shift(); },
+                };
+                const started = new Promise(resolve => { HTMLFormElement.prototype.submit = function () { resolve(this.action); }; });
+                askAbout([check('Quorum', 'c', 'critical', 'blocks')]);
+                const shown = [...texts('.ask-sign'), ...texts('.ask-one button')];
+                document.querySelector('.ask-remedy').click();
+                return [shown, new URL(await started).search, events];
+                """;
+
+        assertThat(run(PLAN + script))
+                .isEqualTo(List.of(
+                        List.of("Blocked", "Start n1…", "Reject"),
+                        "?node=n1",
+                        List.of("reject", "poll", "poll", "poll")));
+    }
+
+    @Test
+    void foldsThePollsOfAChangeButNotOneThatFailed() {
+        String script =
+                """
+                const { CommandList } = await import('/assets/runs/commands.js');
+                const command = (no, change, exit) =>
+                  ({ no, change, exit, outcome: 'exited', line: 'flush', stepName: 'Flush', sent: '2026-12-19T02:00:00Z', millis: 1 });
+                new CommandList(document.body, {}).replace([command(1, true, 1), command(2, true, 0), command(3, false, 0), command(4, true, 0)]);
+                return [...document.querySelectorAll('.q-commands > details > summary')]
+                  .map(row => `${row.querySelector('.q-kind').textContent}: ${row.querySelector('.q-step').textContent}`);
+                """;
+
+        assertThat(run(script)).isEqualTo(List.of("Change: Flush, 2 times", "Read-only: Flush", "Change: Flush"));
+    }
+
     /** An editor may translate a form. */
     @Test
     void repeatsTheRisksOfAPlanWhateverTheirLabelsSay() {

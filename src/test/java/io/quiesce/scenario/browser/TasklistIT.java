@@ -47,6 +47,7 @@ class TasklistIT extends ScenarioIT {
             pages.logIn(wire.port(), "auditor", "lab");
             pages.open(wire.port(), "/runs/" + run.id());
             pages.sees(By.id("questions"), "Approve");
+            pages.unfoldDetails();
             seesAllCommands(run);
             // a reload of the page would lose this mark
             auditor.driver().executeScript("window.sameAsBefore = true");
@@ -56,7 +57,7 @@ class TasklistIT extends ScenarioIT {
             assertThat(tasklist.shown()).contains("A new *fan* <b>today</b>", "ovs-e1", "web01", "files01");
             tasklist.choose("Approve");
             tasklist.complete();
-            pages.sees(By.id("decisions"), "approve at Approve plan, by operator");
+            pages.sees(By.id("decisions"), "chose Approve at Approve plan");
             pages.sees(By.id("times"), "Stop virtual machines");
 
             tasklist.open("Decide on long flush");
@@ -75,7 +76,6 @@ class TasklistIT extends ScenarioIT {
             pages.waitUntil(page -> !page.findElement(By.id("trouble")).isDisplayed());
         }
         assertThat(auditor.driver().executeScript("return window.sameAsBefore")).isEqualTo(true);
-        assertThat(pages.text(By.id("diagram-title"))).isEqualTo("The path it took");
         // the page has missed no command
         pages.reads(By.id("command-count"), Long.toString(commands(run)));
         assertThat(auditor.driver().findElements(By.cssSelector(".q-grid tbody tr")))

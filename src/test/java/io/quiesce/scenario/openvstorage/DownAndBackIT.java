@@ -111,6 +111,15 @@ class DownAndBackIT extends SharedRunIT {
                 .findElement(By.cssSelector("a[href$='/runs/" + shutdown.id() + "']"))
                 .click();
         pages.sees(By.id("state"), "Environment is off");
+        pages.sees(By.id("decisions"), "chose Approve");
+        assertThat(pages.see(By.id("run")).getSize().height)
+                .as("about two screens")
+                .isLessThan(1500);
+        pages.see(By.id("show-changes")).click();
+        pages.sees(By.id("commands"), "Shut the node down");
+        pages.waitUntil(
+                page -> page.findElements(By.cssSelector("#commands .q-read")).isEmpty());
+        pages.unfoldDetails();
         pages.see(By.cssSelector("#command-search [name=text]")).sendKeys("shutdown -h");
         pages.reads(By.id("command-count"), "4");
         List<String> nodes = browser.driver().findElements(By.cssSelector("#commands .q-node")).stream()
@@ -123,7 +132,7 @@ class DownAndBackIT extends SharedRunIT {
         // the details are filled before they are unfolded, so that they get printed
         pages.waitUntil(page -> !page.findElements(By.cssSelector("#decisions .q-more[data-filled]"))
                 .isEmpty());
-        pages.see(By.cssSelector("#decisions details summary")).click();
+        pages.see(By.cssSelector("#decisions .q-more > summary")).click();
         pages.sees(By.cssSelector("#decisions .q-shown"), "power work in the server room");
         seesTheInputOfALookAtTheFlush(pages.see(By.id("command-search")));
         pages.seesNoError();
@@ -131,6 +140,7 @@ class DownAndBackIT extends SharedRunIT {
 
         pages.openRecord(port, shutdown, directory);
         pages.sees(By.id("state"), "Environment is off");
+        pages.unfoldDetails();
         pages.waitUntil(page -> pages.text(By.id("command-count")).endsWith(Long.toString(commands(shutdown))));
         // if the flush ends before the first sample, the page shows no drain
         pages.waitUntil(page ->
@@ -157,6 +167,7 @@ class DownAndBackIT extends SharedRunIT {
         assertThat(commands(restart)).isGreaterThan(100);
         pages.logIn(port, "auditor", "lab");
         pages.open(port, "/runs/" + restart.id());
+        pages.unfoldDetails();
         WebElement text = pages.see(By.cssSelector("#command-search [name=text]"));
         text.sendKeys("no such command");
         pages.reads(By.id("command-count"), "0");
@@ -204,6 +215,8 @@ class DownAndBackIT extends SharedRunIT {
         pages.press(Keys.ARROW_RIGHT);
         assertThat(pages.focused().getDomAttribute("aria-selected")).isEqualTo("true");
         assertThat(pages.focused().getText()).isEqualTo("Stop virtual machines");
+        pages.focus(By.cssSelector("#commands-section > summary"));
+        pages.press(Keys.ENTER);
         pages.focus(By.cssSelector("#commands summary"));
         pages.press(Keys.ENTER);
         assertThat(browser.driver()

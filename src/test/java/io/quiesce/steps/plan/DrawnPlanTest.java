@@ -11,6 +11,8 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Placement;
@@ -195,6 +197,24 @@ class DrawnPlanTest {
                 .extracting(DrawnRow::what)
                 .containsExactly(
                         "halt what runs of: db (db halt)", "start the applications that an earlier run has halted");
+    }
+
+    @Test
+    void doesNotAnnounceAnApplicationOnNodesWhereItMayNotRun() {
+        List<String> nodes = TEST_OVS.nodeNames();
+        Application db =
+                new Application("db", "up", "halt", "start", Optional.of(Set.of(nodes.get(0))), Optional.empty());
+        Cluster cluster = new Cluster("c", TEST_OVS.stack(), TEST_OVS.nodes(), List.of(), List.of(db));
+        PlanView empty = new PlanView("", "", "", "", null, null, List.of(), List.of(), null, null);
+        List<DrawnAct> halts = List.of(
+                PlanFixtures.act("Here", "haltApplications", Map.of("nodes", nodes.get(0))),
+                PlanFixtures.act("Elsewhere", "haltApplications", Map.of("nodes", nodes.get(1))));
+
+        DrawnPlan plan = DrawnPlanner.plan(halts, PlanFixtures.whole(cluster), Map.of());
+
+        assertThat(DrawnPlanView.addTo(empty, plan).steps())
+                .extracting(PlanRow::node)
+                .containsOnly(nodes.get(0));
     }
 
     @Test

@@ -10,8 +10,9 @@ const selectedTask = () => new URLSearchParams(location.hash.split('?')[1]).get(
 
 async function planOf(task) {
   const { run } = await fetchJson(urlOf(`runs/of-task/${encodeURIComponent(task)}`));
-  const questions = await fetchJson(new RunSource(run).address('questions'));
-  return questions.find(question => question.task === task)?.plan;
+  const source = new RunSource(run);
+  const plan = (await fetchJson(source.address('questions'))).find(question => question.task === task)?.plan;
+  return plan && { ...plan, live: await source.live({ commands: 0 }) };
 }
 
 async function fill(panel, task) {
@@ -19,7 +20,7 @@ async function fill(panel, task) {
     const plan = await planOf(task);
     const caution = 'The form below comes from the runbook. You approve the plan above, whatever the form says.';
     panel.replaceChildren(...(plan && !plan.repeatedByForm
-      ? [planWithHeading(plan.view, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
+      ? [planWithHeading(plan.view, plan.live, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
       : []));
   } catch (error) {
     // 404: the task belongs to no run.

@@ -1,0 +1,98 @@
+package io.quiesce.runs.live;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.Caution;
+import io.quiesce.runs.control.RepeatedRun;
+import io.quiesce.runs.control.StartButtons;
+import io.quiesce.runs.history.RunFacts;
+import io.quiesce.runs.history.RunbookEnds;
+import io.quiesce.runs.search.LastRuns;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.transcript.Cautions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Reads what is known about the cluster of a run. Thread-safe. */
+@Component
+final class ClusterViews {
+
+    private final Inventory inventory;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final Leases leases;
+    private final StartButtons buttons;
+    private final LastRuns lastRuns;
+    private final RepeatedRun again;
+
+    ClusterViews(
+            Inventory inventory,
+            ClusterStatus status,
+            Cautions cautions,
+            Leases leases,
+            StartButtons buttons,
+            LastRuns lastRuns,
+            RepeatedRun again) {
+        this.inventory = inventory;
+        this.status = status;
+        this.cautions = cautions;
+        this.leases = leases;
+        this.buttons = buttons;
+        this.lastRuns = lastRuns;
+        this.again = again;
+    }
+
+    /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
+    ClusterView atPlan(RunFacts run, PlanAnswer plan) {
+        Optional<ShownState> state = status.latest(run.cluster()).map(ShownState::of);
+        boolean isOutdated = !run.isActive() && again.hasSuccessor(run);
+        return isOutdated
+                ? ClusterView.NONE
+                : new ClusterView(
+                        state.orElse(null),
+                        false,
+                        null,
+                        false,
+                        null,
+                        plan.remedyOfBlock().orElse(null),
+                        List.of(),
+                        List.of());
+    }
+
+    /** For the saved record, which tells how the run left the cluster, whenever it is saved. */
+    ClusterView forRecord(RunFacts run) {
+        ShownState state = status.after(run.id()).map(ShownState::of).orElse(null);
+        return new ClusterView(state, state != null, null, false, null, null, List.of(), cautions.of(run.id()));
+    }
+
+    /** @param cleaning whether the run's clean-up still holds the lock; the state is taken after it */
+    ClusterView afterEnd(RunFacts run, Instant ended, RunbookEnds ends, boolean cleaning) {
+        if (inventory.cluster(run.cluster()).isEmpty()) {
+            return forRecord(run);
+        }
+        boolean checking = status.isBeingChecked(run.cluster()) || (cleaning && status.isAwaitedAfter(run.id()));
+        var states = new Aftermath.States(status.latest(run.cluster()), status.after(run.id()), checking);
+        var offers = new Aftermath.Offers(
+                remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()).map(button -> button.after(run.id())),
+                buttons.next(run, ends).filter(any -> lastRuns.determinesState(run)),
+                again.button(run),
+                again.isRejected(run));
+        Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
+        boolean isLast = again.isLast(run);
+        return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
+                .view(cautionsOf(run, isLast));
+    }
+
+    /** The last run of a cluster also repeats the open warnings of earlier runs. */
+    private List<Caution> cautionsOf(RunFacts run, boolean isLast) {
+        List<Caution> open = isLast ? cautions.open() : List.of();
+        return Stream.concat(cautions.of(run.id()).stream(), open.stream())
+                .filter(caution -> caution.cluster().equals(run.cluster()))
+                .distinct()
+                .toList();
+    }
+}
