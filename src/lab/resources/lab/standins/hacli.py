@@ -175,6 +175,8 @@ def resource_rows(found, name, systems):
             (name, "CVMDiskGroup", "global", resource["diskGroup"]), (name, "CVMVolume", "global", volumes), (name, "CVMActivation", "global", "sw"),
             (name, "CVMDeportOnOffline", "global", "1" if deports else "0"),
         ]
+    elif "process" in resource:
+        rows.append((name, "MonitorProcesses", "global", "/opt/%s/bin/%s" % (group["name"], resource["process"]["command"])))
     elif resource["type"] == "CVMCluster":
         rows += [(name, "CVMClustName", "global", node_state.cluster()["name"]), (name, "CVMTransport", "global", "gab"), (name, "CVMTimeout", "global", "200")]
     for node in systems:

@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.cluster;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * Finds the GAB ports that must be closed before a node that has left is shut down. While one is open, I/O fencing
@@ -11,8 +11,14 @@ import java.util.TreeSet;
  */
 public final class BeforeReboot {
 
+    /** The topic of the {@link io.quiesce.plan.Caution} about open ports. */
+    public static final String TOPIC = "gab-ports";
+
     /** The ports of CFS, the VCS engine and CVM. */
     private static final Set<String> IN_THE_WAY = Set.of("f", "h", "u", "v", "w");
+
+    /** A leave stops neither CFS nor the VCS engine. */
+    private static final Set<String> STAY_OPEN = Set.of("f", "h");
 
     private static final String FENCING = "b";
 
@@ -20,15 +26,23 @@ public final class BeforeReboot {
 
     /** Returns a warning for the operator; empty if these ports are closed or the node has no fencing. */
     public static Optional<String> warning(Member node) {
-        Set<String> open = new TreeSet<>(node.ports().members().keySet());
-        boolean fenced = open.contains(FENCING);
-        open.retainAll(IN_THE_WAY);
-        if (!fenced || open.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                "Before %s is rebooted or switched off, close its ports of GAB (open: %s), or another node may panic."
-                                .formatted(node.node(), String.join(", ", open))
+        List<String> open = portsInTheWay(node);
+        return open.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Before %s is rebooted or switched off, close its GAB ports (open: %s), or another node may panic."
+                        .formatted(node.node(), String.join(", ", open))
                         + " 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+    }
+
+    /** Returns the ports that a member will still have open when it has left; none if it has no fencing. */
+    public static List<String> portsAfterLeave(Member member) {
+        return portsInTheWay(member).stream().filter(STAY_OPEN::contains).toList();
+    }
+
+    private static List<String> portsInTheWay(Member node) {
+        Set<String> open = node.ports().members().keySet();
+        return open.contains(FENCING)
+                ? open.stream().filter(IN_THE_WAY::contains).sorted().toList()
+                : List.of();
     }
 }

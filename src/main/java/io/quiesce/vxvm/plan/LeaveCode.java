@@ -35,6 +35,10 @@ public enum LeaveCode implements FindingCode {
                     + " that needs {needed}. CVM chooses another master while the node leaves.",
             "protocol",
             "needed"),
+    GAB_PORTS_STAY_OPEN(
+            "Some GAB ports stay open after the leave: {ports}. Close them before you reboot or"
+                    + " switch off the node, or I/O fencing may panic another node. The run says how.",
+            "ports"),
     APPLICATION_IS_HALTED("The application {name} runs here and is halted.", "name"),
     APPLICATION_UNKNOWN("Whether the application {name} runs here is not known: {reason}.", "name", "reason");
 

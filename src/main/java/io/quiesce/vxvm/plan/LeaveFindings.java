@@ -4,6 +4,7 @@ import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
+import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
@@ -50,8 +51,12 @@ public final class LeaveFindings {
         checkSurvivors(member);
         findings.add(actorFinding(member));
         checkMaster(member);
+        List<String> ports = BeforeReboot.portsAfterLeave(member);
+        if (!ports.isEmpty()) {
+            findings.add(needsConsent(node, LeaveCode.GAB_PORTS_STAY_OPEN, ports));
+        }
         member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
-        findings.addAll(new VolumeFindings(plan).all(member, survey.openness()));
+        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, survey.programsOfGroups())).all(member, survey.openness()));
     }
 
     /** A cluster is quiet if nothing changed between two looks. */

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param later each node's membership a moment later; this second sample shows whether the cluster is quiet
  * @param running the inventory's applications that run on the node
  * @param unknown the applications whose status could not be read, each with the reason
+ * @param programsOfGroups the names of the programs that VCS stops with each service group, as far as it tells them
  */
 public record LeaveSurvey(
         String node,
@@ -28,13 +29,15 @@ public record LeaveSurvey(
         Map<String, Reading<Member>> others,
         Map<String, Reading<Membership>> later,
         Set<String> running,
-        Map<String, String> unknown) {
+        Map<String, String> unknown,
+        Map<String, Set<String>> programsOfGroups) {
 
     public LeaveSurvey {
         others = Map.copyOf(others);
         later = Map.copyOf(later);
         running = Set.copyOf(running);
         unknown = Map.copyOf(unknown);
+        programsOfGroups = Map.copyOf(programsOfGroups);
     }
 
     /** Returns the probe results of all nodes, the leaving one too. */

@@ -26,9 +26,11 @@ final class VolumeFindings {
 
     private final LeavePlan plan;
     private final List<Finding> findings = new ArrayList<>();
+    private final StoppedPrograms stopped;
 
-    VolumeFindings(LeavePlan plan) {
+    VolumeFindings(LeavePlan plan, StoppedPrograms stopped) {
         this.plan = plan;
+        this.stopped = stopped;
     }
 
     List<Finding> all(Member member, Reading<Openness> look) {
@@ -57,7 +59,7 @@ final class VolumeFindings {
             return;
         }
         List<String> programs = holders.stream()
-                .filter(holder -> holder.kind() == HolderKind.PROCESS)
+                .filter(holder -> holder.kind() == HolderKind.PROCESS && !stopped.contains(holder))
                 .map(Holder::name)
                 .toList();
         findings.add(
@@ -70,8 +72,8 @@ final class VolumeFindings {
     }
 
     /**
-     * The run cannot tell which processes VCS or the inventory manages. An unmanaged process keeps the node in the
-     * cluster after the service groups have moved. Processes come and go, so the consent applies to the volume.
+     * A process that the run does not stop keeps the node in the cluster after
+     * the service groups have moved. Processes come and go, so the consent applies to the volume.
      */
     private static Finding programsFinding(String volume, List<String> programs) {
         return needsConsent(volume, OpenVolumeCode.USED_BY_PROGRAMS, programs).ofKind("used by programs");

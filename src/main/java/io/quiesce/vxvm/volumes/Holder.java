@@ -14,6 +14,11 @@ public record Holder(HolderKind kind, String name) {
                 : new Holder(HolderKind.MOUNT, mount.point());
     }
 
+    /** Whether this is a process, as {@link OpenFiles} names it, whose program's name begins with these letters. */
+    public boolean isProgramNamed(String start) {
+        return kind == HolderKind.PROCESS && name.startsWith(start, name.indexOf('(') + 1);
+    }
+
     public String description() {
         return kind == HolderKind.UNKNOWN ? kind.label() : kind.label() + " " + name;
     }

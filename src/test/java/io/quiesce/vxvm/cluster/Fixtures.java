@@ -210,6 +210,7 @@ public final class Fixtures {
                 new ArrayList<>(List.of(volume("dg1/vol1", true), volume("dg1/vol2", false)));
         public final List<ClusterMount> mounts =
                 new ArrayList<>(List.of(new ClusterMount("dg1/vol1", "/data", "", false, "", host("vx1"), "")));
+        public Map<String, Set<String>> programsOfGroups = Map.of();
         public int groupsRead = 1;
         public final Map<String, Reading<Membership>> later = new TreeMap<>();
         public final Set<String> notLookedAtAgain = new TreeSet<>();
@@ -381,7 +382,7 @@ public final class Fixtures {
                     .filter(node -> !silent.contains(node.name) && !notLookedAtAgain.contains(node.name))
                     .forEach(node -> again.put(node.name, read(node.membership())));
             again.putAll(later);
-            return new LeaveSurvey(leaving, look(leaving), opened(), others(), again, running, Map.of());
+            return new LeaveSurvey(leaving, look(leaving), opened(), others(), again, running, Map.of(), programsOfGroups);
         }
 
         public LeavePlan plan() {

@@ -8,6 +8,9 @@ import static io.quiesce.vxvm.cluster.Fixtures.mounted;
 import static io.quiesce.vxvm.cluster.Fixtures.silent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.inventory.Application;
+import java.util.Set;
+import java.util.Map;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.VxvmFindingAssertions;
@@ -222,6 +225,21 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     .containsExactly(needsConsent(
                                     "dg1/vol1", OpenVolumeCode.USED_BY_PROGRAMS, List.of("pid 4242 (vi, user root)"))
                             .ofKind("used by programs"));
+        }
+
+        @Test
+        void doesNotAskAboutProgramsThatTheRunStops() {
+            String group = cvm.plan().moves().stream().filter(move -> !move.mounts()).findFirst().orElseThrow().group();
+            cvm.programsOfGroups = Map.of(group, Set.of("oracle"), "elsewhere", Set.of("rman"));
+            cvm.applications.add(new Application("collector", "status", "stop", "start"));
+            cvm.running = Set.of("collector");
+            heldBy(
+                    new Holder(HolderKind.PROCESS, "pid 1 (oracle, user oracle)"),
+                    new Holder(HolderKind.PROCESS, "pid 2 (collectord, user collect)"),
+                    new Holder(HolderKind.PROCESS, "pid 3 (rman, user oracle)"));
+
+            assertThat(graver()).singleElement().satisfies(finding -> assertThat(finding.values().get("programs"))
+                    .containsExactly("pid 3 (rman, user oracle)"));
         }
 
         @Test

@@ -1,5 +1,6 @@
 package io.quiesce.vxvm.steps.leave;
 
+import io.quiesce.vxvm.probes.GroupPrograms;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
@@ -96,6 +97,8 @@ final class SurveyMember implements PlanSurvey {
         Reading<Member> leaving = looks.remove(node);
         List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
-        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown);
+        Map<String, Set<String>> programs = leaving.asOptional().flatMap(Member::vcs).isPresent()
+                ? GroupPrograms.read(context.runner(), target) : Map.of();
+        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown, programs);
     }
 }

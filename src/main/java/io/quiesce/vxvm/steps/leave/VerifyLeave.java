@@ -1,5 +1,8 @@
 package io.quiesce.vxvm.steps.leave;
 
+import io.quiesce.command.Target;
+import io.quiesce.plan.Caution;
+import io.quiesce.transcript.Cautions;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
@@ -58,12 +61,14 @@ final class VerifyLeave implements Step {
     private final LeaveSteps steps;
     private final VxvmSettings settings;
     private final Drains drains;
+    private final Cautions cautions;
 
-    VerifyLeave(LeaveRecords records, LeaveSteps steps, VxvmSettings settings, Drains drains) {
+    VerifyLeave(LeaveRecords records, LeaveSteps steps, VxvmSettings settings, Drains drains, Cautions cautions) {
         this.records = records;
         this.steps = steps;
         this.settings = settings;
         this.drains = drains;
+        this.cautions = cautions;
     }
 
     @Override
@@ -130,7 +135,11 @@ final class VerifyLeave implements Step {
         }
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
-        member.flatMap(BeforeReboot::warning).ifPresent(warning -> round.note(warning));
+        member.flatMap(BeforeReboot::warning).ifPresent(warning -> {
+            round.note(warning);
+            Target node = round.node();
+            cautions.keep(round.runId(), Caution.warning(node.cluster(), node.node(), BeforeReboot.TOPIC, warning));
+        });
         return Outcome.done(Map.of("leftCleanly", cleanly));
     }
 
