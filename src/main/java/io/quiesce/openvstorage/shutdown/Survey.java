@@ -125,10 +125,12 @@ public record Survey(
         return Flush.ownOnly(reading == null ? Map.of() : Map.of(target, reading));
     }
 
-    /** Returns the display names of the volumes of virtual machines, by {@code Volume.key()}. */
+    /** Returns the display names of the volumes, by {@code Volume.key()}. */
     public Map<String, String> diskNames() {
         Map<String, String> disks = new TreeMap<>();
-        volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> disks.putAll(report.disks())));
+        volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> report.disks()
+                // the owner knows only the file, and the node of the machine adds its name
+                .forEach((key, name) -> disks.merge(key, name, (one, other) -> one.length() < other.length() ? other : one))));
         return disks;
     }
 

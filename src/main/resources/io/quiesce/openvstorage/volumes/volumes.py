@@ -230,7 +230,8 @@ def disks(mount):
 
 
 def serve(pool, questions, tell):
-    """Answers each question: null asks for the volumes, a name for how that volume is, a path for the volume behind it."""
+    """Answers each question: null asks for the volumes, a name for how that volume is, a path for the volume behind it,
+    a mount for its disk files."""
     me, client = str(pool['storagedriver']), None
     # under Python 2 a loop over the file itself waits for 8 KiB
     for question in iter(questions.readline, ''):
@@ -240,7 +241,10 @@ def serve(pool, questions, tell):
                 import volumedriver.storagerouter.storagerouterclient as src
                 client = src.LocalStorageRouterClient(str(pool['config']))
                 tell('connected')
-            if isinstance(volume, dict):
+            if isinstance(volume, dict) and 'mount' in volume:
+                # in this process, because a mount can hang
+                tell('done', {'files': sorted(n for n in os.listdir(str(volume['mount'])) if n.endswith('.raw'))})
+            elif isinstance(volume, dict):
                 tell('done', {'id': str(client.get_volume_id(str(volume['path'])) or '')})
             elif volume is None:
                 tell('done', dict(listed(client, me), clients=connected(client, me)))
@@ -335,12 +339,16 @@ def asked(pool, left):
         caller.stop()
 
 
+unnamed = {}
 for pool in request['pools']:
     vpool, left, others = pool['vpool'], [None], []
+    unnamed[vpool] = set()
     for volume, answer in asked(pool, left):
         if volume is not None:
             if answer['state'] != 'running':
                 say(vpool=vpool, volume=volume, **answer)
+            if answer['state'] in ('present', 'halted'):
+                unnamed[vpool].add(volume)
         elif 'state' in answer:
             say(vpool=vpool, pool=answer.pop('state'), **answer)
         else:
@@ -358,6 +366,17 @@ for pool in request['pools'] if phase == 'list' else []:
         if answer.get('id'):
             path = disk['path']
             say(vpool=pool['vpool'], disk=path.lstrip('/'), machine=named[path], id=answer['id'])
+            unnamed[pool['vpool']].discard(answer['id'])
+    # a volume of this node that none of its machines uses is known by its file alone
+    wanted = unnamed[pool['vpool']]
+    left = [{'mount': pool['mount']}] if wanted and pool['mount'] else []
+    for disk, answer in asked(pool, left):
+        left.extend({'path': '/' + name} for name in answer.get('files', []) if '/' + name not in named)
+        if answer.get('id') in wanted:
+            say(vpool=pool['vpool'], disk=disk['path'].lstrip('/'), id=answer['id'])
+            wanted.discard(answer['id'])
+        if not wanted:
+            del left[:]
 
 answers.write(json.dumps({'end': lines}) + '\n')
 answers.flush()
