@@ -17,7 +17,6 @@ import java.util.Optional;
  * @param stopped the nodes that went down, in that order
  * @param machines the virtual machines that ran
  * @param known the keys of the problems that already existed, see {@code Survey.problemKeys}
- * @param unflushed the display names of the volumes that were not flushed
  */
 public record PastShutdown(
         String run,
@@ -26,15 +25,13 @@ public record PastShutdown(
         Map<String, String> roles,
         List<String> stopped,
         List<MachineToStart> machines,
-        List<String> known,
-        List<String> unflushed) {
+        List<String> known) {
 
     public PastShutdown {
         roles = Map.copyOf(roles);
         stopped = List.copyOf(stopped);
         machines = List.copyOf(machines);
         known = List.copyOf(known);
-        unflushed = List.copyOf(unflushed);
     }
 
     /** Whether the environment as a whole stayed on, and at most single servers went down. */

@@ -10,8 +10,11 @@ public enum RestartCode implements FindingCode {
     NO_RECORD("There is no record of a shutdown. Roles and order are taken from the inventory, no virtual machine"
             + " is started, and there is nothing to compare with. If the masters went down in another order,"
             + " RabbitMQ may need help."),
-    UNFLUSHED("The shutdown did not flush what was written here last. It is only on the server that ran the disk."
-            + " Until that server is back, start the virtual machine nowhere else."),
+    UNFLUSHED(
+            "{host} may hold data that is not in the backend: {data}. Keep its disks. Until it is back, start"
+                    + " these virtual machines nowhere else. The restart verifies that the data arrives.",
+            "host",
+            "data"),
     LEFT_ALONE("The node was not up before the shutdown: it is left as it is."),
     DOWN_WITHOUT_A_RUN("No run has taken this node down, and it is switched on. Make sure that nobody works on it."),
     MASTERS_STAYED_ON("The last shutdown did not see these masters go off, so they start first."),

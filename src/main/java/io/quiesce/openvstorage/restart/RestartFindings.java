@@ -47,6 +47,8 @@ public final class RestartFindings {
                 shutdown -> rules.checkRecord(shutdown, usedBy, states),
                 () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
         states.forEach(rules::checkPresence);
+        plan.unflushed().forEach(data -> rules.findings.add(needsConsent(
+                data.node().isEmpty() ? cluster.name() : data.node(), RestartCode.UNFLUSHED, data.holder(), data.what())));
         return rules.findings.stream().sorted().distinct().toList();
     }
 
@@ -58,8 +60,6 @@ public final class RestartFindings {
         }
         if (usedBy.isPresent()) {
             findings.add(needsConsent(cluster.name(), RestartCode.RESTORED_BEFORE, usedBy.get()));
-        } else if (!shutdown.unflushed().isEmpty()) {
-            findings.add(informs(String.join(", ", shutdown.unflushed()), RestartCode.UNFLUSHED));
         }
         checkMastersWentOff(shutdown);
         checkNodesAreInInventory(shutdown);

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.restart;
 
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
@@ -28,6 +29,7 @@ import java.util.TreeSet;
  * @param leftAlone nodes that were not up before the shutdown: they are not switched on
  * @param machines the virtual machines that ran before; these are started and no others
  * @param known keys of problems that were there before the shutdown, see {@link Problem#key}: they are not repaired
+ * @param unflushed what earlier runs did not flush; the restart verifies with a snapshot that it reaches the backend
  */
 public record RestartPlan(
         String cluster,
@@ -37,8 +39,11 @@ public record RestartPlan(
         List<String> extras,
         List<String> leftAlone,
         List<MachineToStart> machines,
-        List<String> known)
+        List<String> known,
+        List<UnflushedData> unflushed)
         implements StackPlan {
+
+    public static final String VERIFY_FLUSH = "verify with a temporary snapshot that the unflushed data has reached the backend";
 
     public RestartPlan {
         backends = List.copyOf(backends);
@@ -47,6 +52,17 @@ public record RestartPlan(
         leftAlone = List.copyOf(leftAlone);
         machines = List.copyOf(machines);
         known = List.copyOf(known);
+        // plans stored by an earlier release lack this field
+        unflushed = unflushed == null ? List.of() : List.copyOf(unflushed);
+    }
+
+    /** A plan without unflushed data. */
+    public RestartPlan(String cluster, String shutdown, List<String> backends, List<String> masters, List<String> extras, List<String> leftAlone, List<MachineToStart> machines, List<String> known) {
+        this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
+    }
+
+    public RestartPlan withUnflushed(List<UnflushedData> data) {
+        return new RestartPlan(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, data);
     }
 
     /**
@@ -118,6 +134,7 @@ public record RestartPlan(
         leftAlone.forEach(node -> acts.add(new PlannedAct(node, "leave as it is")));
         machines.forEach(
                 machine -> acts.add(new PlannedAct(machine.node(), "start the virtual machine " + machine.name())));
+        unflushed.forEach(data -> acts.add(new PlannedAct(data.node().isEmpty() ? "all" : data.node(), VERIFY_FLUSH)));
         return acts;
     }
 
@@ -135,6 +152,8 @@ public record RestartPlan(
                 .add("machines")
                 .add(String.valueOf(machines.size()));
         machines.forEach(machine -> text.add(machine.node()).add(machine.name()));
+        // adds nothing to a plan without such data, so plans stored by an earlier release keep their hash
+        unflushed.forEach(data -> text.list("unflushed on " + data.node(), data.volumes()));
         return text.sha256();
     }
 }

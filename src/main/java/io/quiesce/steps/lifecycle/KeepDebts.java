@@ -51,6 +51,7 @@ final class KeepDebts implements RunOver {
     public void over(String runId) {
         for (StackSupport stack : stacks) {
             stack.owed(runId).forEach(debt -> debts.keep(runId, debt));
+            stack.keepCautions(runId);
         }
         Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));
         int leftOut = stepsLeftOut(decisions.of(runId));

@@ -62,6 +62,9 @@ public interface StackSupport {
         return List.of();
     }
 
+    /** Stores what people must know after a finished run, from stored records. Safe to repeat. */
+    default void keepCautions(String runId) {}
+
     /**
      * Asks the hosts which virtual machines ran before the run and are off now.
      *

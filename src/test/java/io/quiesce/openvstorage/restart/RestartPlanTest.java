@@ -3,6 +3,8 @@ package io.quiesce.openvstorage.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.plan.PlannedAct;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.node.Fixtures;
@@ -24,8 +26,6 @@ class RestartPlanTest {
             "m1", "master", "m2", "master", "m3", "master", "e1", "extra", "e2", "extra", "b1", "backend", "b2",
             "backend"));
 
-    private List<String> unflushed = List.of();
-
     private PastShutdown before(List<String> stopped, MachineToStart... machines) {
         return new PastShutdown(
                 "run-1",
@@ -34,8 +34,7 @@ class RestartPlanTest {
                 roles,
                 stopped,
                 List.of(machines),
-                List.of("e1/ovs-workers"),
-                unflushed);
+                List.of("e1/ovs-workers"));
     }
 
     private RestartPlan plan(String... stopped) {
@@ -134,17 +133,15 @@ class RestartPlanTest {
     }
 
     @Test
-    void namesWhatTheShutdownDidNotFlushUntilTheEnvironmentIsBack() {
-        unflushed = List.of("db01-root.raw of db01");
+    void unflushedDataIsAWarningAboutItsHostAndAChangeOfThePlan() {
         Optional<PastShutdown> before = allMastersStopped();
+        RestartPlan plain = RestartPlan.of(cluster, before);
+        RestartPlan plan = plain.withUnflushed(List.of(new UnflushedData("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
 
-        assertThat(findings(before, Optional.empty(), Map.of())).singleElement().satisfies(finding -> {
-            assertThat(finding.subject()).isEqualTo("db01-root.raw of db01");
-            assertThat(finding.code()).isEqualTo(RestartCode.UNFLUSHED.id());
-        });
-        assertThat(findings(before, Optional.of("a restart of olga"), Map.of()))
-                .extracting(Finding::code)
-                .doesNotContain(RestartCode.UNFLUSHED.id());
+        assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
+                .containsExactly(Finding.needsConsent("m1", RestartCode.UNFLUSHED, "m1", "up to 1 MiB of db01.raw"));
+        assertThat(plan.acts()).endsWith(new PlannedAct("m1", RestartPlan.VERIFY_FLUSH));
+        assertThat(plan.hash()).isNotEqualTo(plain.hash());
     }
 
     @Test

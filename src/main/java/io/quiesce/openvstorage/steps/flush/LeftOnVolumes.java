@@ -1,5 +1,7 @@
 package io.quiesce.openvstorage.steps.flush;
 
+import io.quiesce.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
@@ -30,17 +32,20 @@ public final class LeftOnVolumes {
     private final ApprovedPlan plans;
     private final ShutdownRecords records;
     private final RecordPerRun<HealthRecord> healthRecords;
+    private final LateFlush lateFlush;
 
-    LeftOnVolumes(ApprovedPlan plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords) {
+    LeftOnVolumes(ApprovedPlan plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords, LateFlush lateFlush) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
+        this.lateFlush = lateFlush;
     }
 
     public StackRemains remove(StepContext context) {
         List<String> done = new ArrayList<>();
         List<String> left = new ArrayList<>();
         removeSnapshots(context, done, left);
+        removeSnapshotsOfRestart(context, left);
         removeProbeFiles(context, done, left);
         return new StackRemains(done, left);
     }
@@ -70,6 +75,15 @@ public final class LeftOnVolumes {
             done.add("no snapshot of this run is left");
         }
         left.addAll(doubts);
+    }
+
+    /** A run with a shutdown record is no restart. */
+    private void removeSnapshotsOfRestart(StepContext context, List<String> left) {
+        String runId = context.runId();
+        if (lateFlush.mayHaveSnapshots(runId) && records.of(runId).equals(ShutdownRecord.EMPTY)) {
+            plans.latest(runId, SurveyedRestart.class)
+                    .ifPresent(restart -> left.addAll(lateFlush.removeSnapshots(context, restart.plan())));
+        }
     }
 
     private void removeProbeFiles(StepContext context, List<String> done, List<String> left) {

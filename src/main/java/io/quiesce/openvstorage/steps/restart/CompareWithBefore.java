@@ -1,5 +1,9 @@
 package io.quiesce.openvstorage.steps.restart;
 
+import io.quiesce.steps.support.Pauses;
+import java.time.Duration;
+import java.util.ArrayList;
+import io.quiesce.openvstorage.steps.flush.LateFlush;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
@@ -30,33 +34,45 @@ import org.springframework.stereotype.Component;
         name = "Compare with before",
         text = "Checks every node of the approved plan once more and compares what runs with what "
                 + "ran before the shutdown. Without a record of the shutdown nothing differs, and the "
-                + "sentence says so.",
+                + "sentence says so. If the plan names unflushed data, the step verifies with a temporary "
+                + "snapshot that it has reached the backend.",
         sets = {
             @Described.Sets(name = "differs", text = "true if something is not as it was"),
             @Described.Sets(name = "comparison", text = "what differs, in a sentence"),
             @Described.Sets(name = "differences", text = "what differs, for the form of Review differences")
         },
+        destructive = true,
         refusesOnly = true)
 @Component
 final class CompareWithBefore implements Step {
 
     private final ShutdownRecords records;
     private final Debts debts;
+    private final LateFlush lateFlush;
 
-    CompareWithBefore(ShutdownRecords records, Debts debts) {
+    CompareWithBefore(ShutdownRecords records, Debts debts, LateFlush lateFlush) {
         this.records = records;
         this.debts = debts;
+        this.lateFlush = lateFlush;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RestartPlan plan = context.approvedPlan(SurveyedRestart.class).plan();
+        Optional<Map<String, String>> unflushed = lateFlush.verify(context, plan);
+        if (unflushed.isEmpty()) {
+            return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
+        }
+        List<Difference> differences = new ArrayList<>();
+        unflushed.get().forEach((where, why) -> differences.add(
+                new Difference(where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
-        if (record.services().isEmpty()) {
+        if (!record.services().isEmpty()) {
+            NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
+            differences.addAll(Comparison.of(before(plan, record), now.facts(), now.machines()));
+        } else if (differences.isEmpty()) {
             return report(context, List.of(), DifferencesView.WITHOUT_RECORD);
         }
-        NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);
-        List<Difference> differences = Comparison.of(before(plan, record), now.facts(), now.machines());
         Optional<Instant> shutdown =
                 record.stopped().stream().map(ShutdownRecord.Stopped::at).min(Comparator.naturalOrder());
         return report(context, differences, DifferencesView.of(differences, shutdown));

@@ -76,6 +76,8 @@ final class RestartWording {
         plan.machines().forEach(machine -> machines.merge(machine.node(), 1, Integer::sum));
         machines.forEach(
                 (node, count) -> table.add(node, null, change, "start " + Naming.counted(count, "virtual machine")));
+        table.nextNumber();
+        plan.unflushed().forEach(data -> table.add(data.node().isEmpty() ? "all" : data.node(), null, change, RestartPlan.VERIFY_FLUSH));
         return table.rows();
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.openvstorage.steps.restart;
 
+import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
@@ -45,18 +46,20 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final OwnControllers controllers;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
+    private final OutstandingOfShutdown outstanding;
 
     SurveyBeforeRestart(
             LastShutdown lastShutdown,
             PresenceProbe presenceProbe,
             OwnControllers controllers,
             ApprovedPlan plans,
-            HostCheck hosts) {
+            HostCheck hosts, OutstandingOfShutdown outstanding) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.plans = plans;
         this.hosts = hosts;
+        this.outstanding = outstanding;
     }
 
     @Override
@@ -77,8 +80,9 @@ final class SurveyBeforeRestart implements PlanSurvey {
             }
         });
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
-        RestartPlan plan = RestartPlan.of(cluster, before);
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
+        Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
+        RestartPlan plan = RestartPlan.of(cluster, before).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
         findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
         SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));

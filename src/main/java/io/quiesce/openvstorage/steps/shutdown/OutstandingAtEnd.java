@@ -1,5 +1,9 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import io.quiesce.openvstorage.shutdown.UnflushedData;
+import java.util.stream.Collectors;
+import java.util.Objects;
+import java.util.HashMap;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
@@ -51,19 +55,55 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
     private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {
         Map<String, String> sizes = new TreeMap<>();
         rest.forEach(row -> sizes.put(row.what(), row.left()));
-        Set<String> named =
-                new TreeSet<>(flush.isPresent() ? sizes.keySet() : volumes().toList());
-        plan.pools().stream()
-                .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
-                .flatMap(PlannedFlush::volumeKeys)
-                .forEach(named::add);
-        volumes().filter(notFlushed::contains).forEach(named::add);
+        Set<String> named = unflushedVolumes(flush, rest);
         int unnamed = (int) Math.max(0, flush.map(Sample::left).orElse(0L) - rest.size());
         List<String> labels =
                 named.stream().map(key -> labelWithSize(key, sizes)).toList();
         return named.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Debt(DebtKind.UNFLUSHED, named.size() + unnamed, labels));
+    }
+
+    private Set<String> unflushedVolumes(Optional<Sample> flush, List<DrainRow> rest) {
+        Set<String> named =
+                new TreeSet<>(flush.isPresent() ? rest.stream().map(DrainRow::what).toList() : volumes().toList());
+        plan.pools().stream()
+                .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .forEach(named::add);
+        volumes().filter(notFlushed::contains).forEach(named::add);
+        return named;
+    }
+
+    /** Groups by node what was not flushed, including what a person left out at the start. See {@link #all}. */
+    List<UnflushedData> unflushedByNode(Optional<Sample> flush, List<DrainRow> rest) {
+        Set<String> keys = unflushedVolumes(flush, rest);
+        if (flush.map(Sample::left).orElse(0L) > rest.size()) {
+            // the sample does not name them all
+            volumes().forEach(keys::add);
+        }
+        plan.leftOut().stream().filter(name -> name.contains("/")).forEach(keys::add);
+        Map<String, String> owners = new HashMap<>();
+        plan.pools().forEach(pool -> PlannedFlush.volumeKeys(pool).forEach(key -> owners.put(key, pool.node())));
+        Map<String, Long> bytes = new HashMap<>();
+        for (DrainRow row : rest) {
+            bytes.put(row.what(), Objects.requireNonNullElse(row.bytes(), 0L));
+            if (plan.pools().stream().anyMatch(pool -> pool.node().equals(row.node()))) {
+                owners.put(row.what(), row.node());
+            }
+        }
+        List<UnflushedData> byNode = new ArrayList<>();
+        keys.stream()
+                .collect(Collectors.groupingBy(key -> owners.getOrDefault(key, ""), TreeMap::new, Collectors.toList()))
+                .forEach((node, its) -> byNode.add(new UnflushedData(
+                        node,
+                        its,
+                        its.stream().map(key -> plan.disks().getOrDefault(key, key)).toList(),
+                        // a sum without some of its parts would be no upper bound
+                        its.stream().allMatch(key -> bytes.getOrDefault(key, 0L) > 0)
+                                ? its.stream().mapToLong(key -> bytes.getOrDefault(key, 0L)).sum()
+                                : 0)));
+        return byNode;
     }
 
     /** Names a volume for people, such as {@code web01.raw of web01 (vpool1/1f2e)}. */

@@ -1,5 +1,11 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
+import io.quiesce.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import io.quiesce.plan.Caution;
+import io.quiesce.transcript.Cautions;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Step;
@@ -40,6 +46,7 @@ public final class OutstandingOfShutdown {
     private final Transcript transcript;
     private final Decisions decisions;
     private final Drains drains;
+    private final Cautions cautions;
 
     OutstandingOfShutdown(
             ApprovedPlan plans,
@@ -47,13 +54,14 @@ public final class OutstandingOfShutdown {
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
             Decisions decisions,
-            Drains drains) {
+            Drains drains, Cautions cautions) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
         this.transcript = transcript;
         this.decisions = decisions;
         this.drains = drains;
+        this.cautions = cautions;
     }
 
     public List<Debt> of(String runId) {
@@ -64,15 +72,69 @@ public final class OutstandingOfShutdown {
     }
 
     private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
-        List<Sample> samples = transcript.samples(runId, SampleFlush.DRAIN);
-        Optional<Sample> last = samples.isEmpty() ? Optional.empty() : Optional.of(samples.get(samples.size() - 1));
-        OutstandingAtEnd owed = new OutstandingAtEnd(
+        Optional<Sample> last = lastSample(runId);
+        return atEnd(runId, plan).all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
+    }
+
+    private boolean isAnyNodeOff(String runId) {
+        return !transcript.powerOffRequests(runId).isEmpty();
+    }
+
+    private Optional<Sample> lastSample(String runId) {
+        return transcript.samples(runId, SampleFlush.DRAIN).stream().reduce((earlier, later) -> later);
+    }
+
+    private OutstandingAtEnd atEnd(String runId, ShutdownPlan plan) {
+        return new OutstandingAtEnd(
                 plan,
                 records.of(runId),
                 decisions.skipped(runId, Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class))),
                 decisions.skipped(runId, Set.of(Step.beanOf(DeleteSnapshots.class))));
-        boolean isAnyNodeOff = !transcript.powerOffRequests(runId).isEmpty();
-        return owed.all(isAnyNodeOff, last, last.map(drains::read).orElse(List.of()));
+    }
+
+    /** Returns what the run left unflushed when it powered nodes off. */
+    private List<UnflushedData> unflushed(String runId) {
+        Optional<Sample> last = lastSample(runId);
+        return plan(runId)
+                .filter(plan -> isAnyNodeOff(runId))
+                .map(plan -> atEnd(runId, plan).unflushedByNode(last, last.map(drains::read).orElse(List.of())))
+                .orElse(List.of());
+    }
+
+    /** Warns of the data that the run left unflushed. A complete flush of a node ends the earlier warnings about it. */
+    public void keepCautions(String runId) {
+        Optional<ShutdownPlan> plan = plan(runId).filter(any -> isAnyNodeOff(runId));
+        if (plan.isEmpty()) {
+            return;
+        }
+        String cluster = plan.get().cluster();
+        List<UnflushedData> unflushed = unflushed(runId);
+        lastSample(runId).filter(any -> unflushed.isEmpty()).ifPresent(flush -> {
+            Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
+            (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
+                    .forEach(node -> cautions.clear(cluster, node, UnflushedData.TOPIC, flush.at()));
+        });
+        unflushed.forEach(
+                data -> cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedData.TOPIC, data.warning())));
+    }
+
+    /**
+     * Returns the data that earlier runs left unflushed, and that nobody has seen in the backend since.
+     *
+     * @param toUndo the run that the restart undoes; if an earlier release ran it, it has stored no warning
+     */
+    public List<UnflushedData> stillUnflushed(String cluster, Optional<String> toUndo) {
+        Map<String, UnflushedData> byNode = new TreeMap<>();
+        toUndo.filter(run -> cautions.of(run).isEmpty())
+                .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
+        for (String run : cautions.runsWithOpen(cluster, UnflushedData.TOPIC)) {
+            List<String> open =
+                    cautions.of(run).stream().filter(Caution::isOpen).map(Caution::node).toList();
+            unflushed(run).stream()
+                    .filter(data -> open.contains(data.node()))
+                    .forEach(data -> byNode.merge(data.node(), data, UnflushedData::and));
+        }
+        return List.copyOf(byNode.values());
     }
 
     /** Returns the recorded virtual machines that run on no node now. Omits those of nodes in an unknown state. */

@@ -1,19 +1,12 @@
 package io.quiesce.openvstorage.steps.state;
 
 import io.quiesce.openvstorage.restart.PastShutdown;
-import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
 import io.quiesce.openvstorage.vms.MachineToStart;
-import io.quiesce.plan.Debt;
-import io.quiesce.plan.DebtKind;
 import io.quiesce.plan.TimeFormat;
-import io.quiesce.steps.plan.ApprovedPlan;
-import io.quiesce.transcript.Debts;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.HistoryService;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
@@ -28,14 +21,10 @@ public final class LastShutdown {
     private static final List<String> BACK = List.of("End_EnvironmentIsBack", "End_EnvironmentIsBackWithOpenIssues");
 
     private final ShutdownRecords records;
-    private final ApprovedPlan plans;
-    private final Debts debts;
     private final ObjectProvider<HistoryService> history;
 
-    LastShutdown(ShutdownRecords records, ApprovedPlan plans, Debts debts, ObjectProvider<HistoryService> history) {
+    LastShutdown(ShutdownRecords records, ObjectProvider<HistoryService> history) {
         this.records = records;
-        this.plans = plans;
-        this.debts = debts;
         this.history = history;
     }
 
@@ -60,24 +49,7 @@ public final class LastShutdown {
                 record.machines().stream()
                         .map(machine -> new MachineToStart(machine.node(), machine.name()))
                         .toList(),
-                record.known(),
-                unflushed(dated.run()));
-    }
-
-    /** Returns the volumes that the run did not flush, including those that a person left out at the start. */
-    private List<String> unflushed(String runId) {
-        Optional<ShutdownPlan> plan =
-                plans.latest(runId, SurveyedShutdown.class).map(SurveyedShutdown::plan);
-        Map<String, String> disks = plan.map(ShutdownPlan::disks).orElse(Map.of());
-        List<String> unflushed = new ArrayList<>();
-        plan.ifPresent(made -> unflushed.addAll(made.disksLeftOut()));
-        for (Debt debt : debts.of(List.of(runId)).getOrDefault(runId, List.of())) {
-            if (debt.kind() == DebtKind.UNFLUSHED) {
-                // debts stored by earlier releases hold only the volume key, without the disk name
-                debt.things().forEach(volume -> unflushed.add(disks.getOrDefault(volume, volume)));
-            }
-        }
-        return unflushed;
+                record.known());
     }
 
     /** Describes the last restart that brought the environment back; empty if none began after this shutdown. */

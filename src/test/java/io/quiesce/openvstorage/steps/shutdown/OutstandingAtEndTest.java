@@ -2,6 +2,8 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.openvstorage.shutdown.UnflushedData;
+import java.util.OptionalLong;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -56,6 +58,18 @@ class OutstandingAtEndTest {
     @Test
     void aFlushedEnvironmentThatIsOffOwesNothing() {
         assertThat(after(OFF).all(true, left(0), List.of())).isEmpty();
+    }
+
+    @Test
+    void namesTheNodeThatHoldsEachUnflushedVolume() {
+        DrainRow frozen = DrainRow.ofDisk("vp2/c", "m1", "on its way", "c.raw of web01", OptionalLong.of(2048));
+
+        assertThat(after(OFF, "e1", "vp2/halted").unflushedByNode(left(1), List.of(frozen)))
+                .containsExactly(
+                        new UnflushedData("", List.of("vp2/halted"), List.of("vp2/halted"), 0),
+                        new UnflushedData("e1", List.of("vp1/a", "vp1/b"), List.of("vp1/a", "vp1/b"), 0),
+                        new UnflushedData("m1", List.of("vp2/c"), List.of("c.raw of web01"), 2048));
+        assertThat(after(OFF).unflushedByNode(left(0), List.of())).isEmpty();
     }
 
     @Test

@@ -1,0 +1,44 @@
+package io.quiesce.openvstorage.restart;
+
+import static io.quiesce.openvstorage.node.Fixtures.at;
+import static io.quiesce.openvstorage.node.Fixtures.read;
+import static io.quiesce.openvstorage.node.Fixtures.seen;
+import static io.quiesce.openvstorage.node.Fixtures.unreachable;
+import static io.quiesce.openvstorage.node.Fixtures.volume;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.volumes.Flush;
+import io.quiesce.openvstorage.volumes.VolumeSample;
+import io.quiesce.openvstorage.volumes.VolumeState;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FlushProofTest {
+
+    private static final UnflushedData ON_M1 = new UnflushedData("m1", List.of("vp1/a"), List.of("a.raw"), 1024);
+
+    @ParameterizedTest
+    @CsvSource({
+        "m1, FLUSHED, true, false",
+        "m1, PENDING, false, true",
+        "m1, HALTED, false, false",
+        "m1, NOT_LOCAL, false, false",
+        "m2, FLUSHED, false, false"
+    })
+    void onlyASnapshotOnTheSameNodeIsProof(String node, VolumeState state, boolean arrived, boolean uploading) {
+        VolumeSample sample = Flush.sample(Map.of(at(node), read(seen(volume("vp1", "a", node, state)))));
+
+        assertThat(FlushProof.doubt(ON_M1, sample).isEmpty()).isEqualTo(arrived);
+        assertThat(FlushProof.isUploading(ON_M1, sample)).isEqualTo(uploading);
+    }
+
+    @Test
+    void aSilentNodeProvesNothing() {
+        assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of(at("m1"), unreachable())))).isPresent();
+        assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of()))).isPresent();
+    }
+}
