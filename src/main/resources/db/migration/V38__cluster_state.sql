@@ -6,13 +6,6 @@ create table cluster_state (
     body       text        not null
 );
 
--- The status runs in progress.
-create table status_run (
-    status_run varchar(64) primary key,
-    cluster    varchar(64) not null,
-    started_at timestamp(3) with time zone not null
-);
-
 -- The clusters whose state somebody has asked for. Further requests join the one that waits.
 create table status_request (
     cluster varchar(64)  primary key,
@@ -39,6 +32,7 @@ create table caution (
     topic      varchar(64) not null,
     kind       varchar(16) not null,
     sentences  text        not null,
+    made_at    timestamp(3) with time zone not null,
     cleared_at timestamp(3) with time zone,
     primary key (root_id, node, topic)
 );

@@ -249,19 +249,12 @@ class PackageRulesTest {
                         "it answers for people who are away, by the plan that they would read"),
                 new Knowledge(
                         "status",
-                        List.of(
-                                "command",
-                                "inventory",
-                                "lease",
-                                "plan",
-                                "runbooks",
-                                "steps",
-                                "transcript",
-                                "execution"),
+                        List.of("inventory", "lease", "plan", "runbooks", "execution"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.slf4j..",
                                 "org.springframework.beans..",
+                                "org.springframework.boot.availability..",
                                 "org.springframework.boot.context.properties..",
                                 "org.springframework.dao..",
                                 "org.springframework.jdbc..",
@@ -295,7 +288,7 @@ class PackageRulesTest {
                         "who may do what is told from people and groups alone"),
                 new Knowledge(
                         "metrics",
-                        List.of("command", "inventory", "lease", "plan", "schedule", "runbooks", "execution"),
+                        List.of("command", "inventory", "lease", "plan", "schedule", "runbooks", "status", "execution"),
                         List.of(
                                 "io.prometheus.metrics..",
                                 "org.springframework.boot.actuate.health..",

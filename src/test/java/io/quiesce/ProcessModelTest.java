@@ -154,7 +154,11 @@ class ProcessModelTest {
 
             assertThat(start.getAttributeValueNs(CAMUNDA_NS, "formRef"))
                     .as(process.getId())
-                    .isEqualTo(process.isCamundaStartableInTasklist() ? process.getId() + "-start" : null);
+                    .isEqualTo(
+                            process.isCamundaStartableInTasklist()
+                                            && !process.getId().endsWith("-status")
+                                    ? process.getId() + "-start"
+                                    : null);
         });
     }
 

@@ -9,9 +9,12 @@ public final class Starter {
     /** A schedule in the inventory. */
     public static final String SCHEDULE = "the schedule";
 
+    /** Starts the status run that follows a run. */
+    public static final String QUIESCE = "Quiesce itself";
+
     private Starter() {}
 
     public static boolean isAutomatic(String name) {
-        return name.equals(TIMER) || name.equals(SCHEDULE);
+        return name.equals(TIMER) || name.equals(SCHEDULE) || name.equals(QUIESCE);
     }
 }

@@ -27,6 +27,12 @@ public record Stack(
 
     public static final String EXPECTED = "a word of lower-case letters, digits and hyphens";
 
+    /** The end of the id of a status runbook. */
+    public static final String STATUS = "-status";
+
+    /** The id of the status runbook for a stack that has none of its own. It runs on any cluster. */
+    public static final String GENERIC_STATUS = "generic" + STATUS;
+
     private static final Pattern WORD = Pattern.compile("[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
     public Stack {
@@ -54,7 +60,11 @@ public record Stack(
 
     /** The id of the read-only runbook that finds the state of a cluster. It need not be deployed. */
     public String statusRunbook() {
-        return id + "-status";
+        return id + STATUS;
+    }
+
+    public boolean isStatusRunbook(String runbook) {
+        return runbook.equals(statusRunbook()) || runbook.equals(GENERIC_STATUS);
     }
 
     /** Whether one runbook id could match both stacks. */

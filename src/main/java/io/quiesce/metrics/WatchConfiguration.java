@@ -6,6 +6,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.deploy.NotDeployed;
 import io.quiesce.schedule.Readinesses;
+import io.quiesce.status.ClusterStatus;
 import java.time.Clock;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
@@ -34,6 +35,13 @@ class WatchConfiguration {
                 new Gauges(counting::now, inventory, () -> notDeployed.now().size(), presence::mayAct, clock);
         registry.register(figures);
         return figures;
+    }
+
+    @Bean
+    StateGauges stateGauges(PrometheusRegistry registry, ClusterStatus status, Inventory inventory) {
+        StateGauges gauges = new StateGauges(status::all, inventory);
+        registry.register(gauges);
+        return gauges;
     }
 
     @Bean

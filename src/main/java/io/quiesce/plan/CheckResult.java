@@ -50,6 +50,10 @@ public record CheckResult(
         this(name, subject, status, sentence, objects, nodes, remedy, advice, output, false);
     }
 
+    public CheckResult withoutRemedy() {
+        return new CheckResult(name, subject, status, sentence, objects, nodes, null, advice, output, objectsCut);
+    }
+
     public static CheckResult of(String name, String subject, CheckStatus status, String sentence) {
         return new CheckResult(name, subject, status, sentence, List.of(), List.of(), null, null, "");
     }

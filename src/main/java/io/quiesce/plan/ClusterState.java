@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a cluster: the results of one run of its stack's status runbook.
  *
+ * @param runId that run; it may have been pruned since, or have failed to start
  * @param checkedAt when that run began
  * @param checks in the order in which they ran
  * @param firstSeen when earlier states first showed a problem of this one; read it with {@link #since}
@@ -30,7 +32,12 @@ public record ClusterState(
         SERVES_DATA,
         DEGRADED,
         UNKNOWN,
-        SERVES_NO_DATA
+        SERVES_NO_DATA;
+
+        /** The value in the API and in metrics, such as {@code serves-no-data}. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     public ClusterState {

@@ -58,7 +58,7 @@ final class RunEnd {
         if (reachedAnEnd(process)) {
             readOnly.reachedAnEnd(process);
         }
-        readOnly.ended(runId);
+        readOnly.ended(runId, reachedAnEnd(process));
         leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
                 listeners.forEach(listener -> listener.over(runId));

@@ -2,6 +2,7 @@ package io.quiesce.runbooks;
 
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Step;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
@@ -62,6 +63,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     private final ObjectProvider<DecisionCheck> decisions;
     private final ObjectProvider<RunEnd> runEnd;
     private final ObjectProvider<ReadOnlyEnds> readOnly;
+    private final Inventory inventory;
 
     RunbookParseListener(
             BeanFactory beans,
@@ -69,13 +71,15 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
             ObjectProvider<Transcript> transcript,
             ObjectProvider<DecisionCheck> decisions,
             ObjectProvider<RunEnd> runEnd,
-            ObjectProvider<ReadOnlyEnds> readOnly) {
+            ObjectProvider<ReadOnlyEnds> readOnly,
+            Inventory inventory) {
         this.beans = beans;
         this.work = work;
         this.transcript = transcript;
         this.decisions = decisions;
         this.runEnd = runEnd;
         this.readOnly = readOnly;
+        this.inventory = inventory;
     }
 
     @Override
@@ -86,6 +90,10 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         if (!process.isStartableInTasklist()) {
             process.addBuiltInListener(
                     ExecutionListener.EVENTNAME_START, (ExecutionListener) RunbookParseListener::refuseUnlessCalled);
+        } else if (inventory.clusters().stream()
+                .anyMatch(cluster -> cluster.stack().isStatusRunbook(process.getKey()))) {
+            // people use Check now, so no list of runbooks offers it
+            process.setStartableInTasklist(false);
         }
     }
 

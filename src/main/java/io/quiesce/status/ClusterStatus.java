@@ -72,9 +72,10 @@ public final class ClusterStatus {
 
     /** Returns the clusters whose status run is in progress or about to start. */
     public Set<String> beingChecked() {
-        String sql = "select cluster from status_run union select cluster from status_request"
-                + " union select cluster from state_after where " + StatusQueue.DUE_AFTER_RUN;
-        return Set.copyOf(jdbc.sql(sql).query(String.class).list());
+        String sql = "select cluster from read_only_run where kind = 'STATUS' and ended_at is null"
+                + " union select cluster from status_request" + " union select cluster from state_after where "
+                + StatusQueue.DUE_AFTER_RUN;
+        return Set.copyOf(jdbc.sql(sql).query((row, index) -> row.getString(1)).list());
     }
 
     public boolean isBeingChecked(String cluster) {
@@ -85,7 +86,7 @@ public final class ClusterStatus {
      * Asks for a status run that begins after this call. Requests share a run while it has not begun. Call this outside
      * a transaction, for a cluster of the inventory.
      *
-     * @param person empty for a schedule
+     * @param person a login, or a name of {@link io.quiesce.basics.Starter}
      */
     public void request(String cluster, String person) {
         try {

@@ -1,14 +1,11 @@
 package io.quiesce.status;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * The status runs that are due or in progress. Thread-safe; works in the caller's transaction. A method that returns a
+ * The status runs that are due. Thread-safe; works in the caller's transaction. A method that returns a
  * boolean returns true for only one of several engines.
  */
 @Component
@@ -28,8 +25,6 @@ final class StatusQueue {
 
     /** A run that has held the cluster lock. */
     record AfterRun(String cluster, String runId) {}
-
-    record StatusRun(String cluster, String runId, Instant startedAt) {}
 
     List<Request> requests() {
         return jdbc.sql("select cluster, person from status_request")
@@ -65,26 +60,5 @@ final class StatusQueue {
         jdbc.sql("update state_after set status_run = ? where root_id = ?")
                 .params(statusRun, run.runId())
                 .update();
-    }
-
-    void begin(StatusRun run) {
-        jdbc.sql("insert into status_run (status_run, cluster, started_at) values (?, ?, ?)")
-                .params(run.runId(), run.cluster(), run.startedAt().atOffset(ZoneOffset.UTC))
-                .update();
-    }
-
-    List<StatusRun> inProgress() {
-        return jdbc.sql("select cluster, status_run as runId, started_at as startedAt from status_run")
-                .query(StatusRun.class)
-                .list();
-    }
-
-    Optional<StatusRun> inProgress(String runId) {
-        return inProgress().stream().filter(run -> run.runId().equals(runId)).findFirst();
-    }
-
-    boolean end(StatusRun run) {
-        String sql = "delete from status_run where status_run = ?";
-        return jdbc.sql(sql).param(run.runId()).update() > 0;
     }
 }

@@ -4,6 +4,8 @@ import io.quiesce.plan.Caution;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -24,7 +26,8 @@ public final class Cautions implements NeededRuns {
     Cautions(JdbcClient jdbc, Transcript transcript, Clock clock) {
         this.jdbc = jdbc;
         this.transcript = transcript;
-        this.clock = clock;
+        // the column would round a finer time up
+        this.clock = Clock.tick(clock, Duration.ofMillis(1));
     }
 
     /** Replaces what the run has said about this node and topic. */
@@ -33,19 +36,34 @@ public final class Cautions implements NeededRuns {
             jdbc.sql("delete from caution where root_id = ? and node = ? and topic = ?")
                     .params(runId, caution.node(), caution.topic())
                     .update();
-            jdbc.sql("insert into caution (root_id, cluster, node, topic, kind, sentences) values (?, ?, ?, ?, ?, ?)")
+            jdbc.sql("insert into caution (root_id, cluster, node, topic, kind, sentences, made_at)"
+                            + " values (?, ?, ?, ?, ?, ?, ?)")
                     .params(runId, caution.cluster(), caution.node(), caution.topic())
-                    .params(caution.kind().name(), Transcript.storable(caution.text()))
+                    .params(caution.kind().name(), Transcript.storable(caution.text()), OffsetDateTime.now(clock))
                     .update();
         });
     }
 
-    /** Clears the warnings of all runs about this node and topic. The caller has seen on the hosts that they are over. */
-    public void clear(String cluster, String node, String topic) {
-        transcript.write(() -> jdbc.sql(
-                        "update caution set cleared_at = ? where cluster = ? and node = ? and topic = ? and " + OPEN)
-                .params(clock.instant().atOffset(ZoneOffset.UTC), cluster, node, topic)
+    /**
+     * Clears the warnings of all runs about this node and topic.
+     *
+     * @param seenAt when the caller began to see on the hosts that they are over; later warnings stay
+     */
+    public void clear(String cluster, String node, String topic, Instant seenAt) {
+        String sql =
+                "update caution set cleared_at = ? where cluster = ? and node = ? and topic = ? and made_at <= ? and ";
+        transcript.write(() -> jdbc.sql(sql + OPEN)
+                .params(OffsetDateTime.now(clock), cluster, node, topic, seenAt.atOffset(ZoneOffset.UTC))
                 .update());
+    }
+
+    /** Returns the runs that have an open warning on this topic. */
+    public List<String> runsWithOpen(String cluster, String topic) {
+        return jdbc.sql("select distinct root_id from caution where cluster = ? and topic = ? and " + OPEN
+                        + " order by 1")
+                .params(cluster, topic)
+                .query((row, index) -> row.getString(1))
+                .list();
     }
 
     /** Returns the run's cautions, the warnings first. */
@@ -66,7 +84,7 @@ public final class Cautions implements NeededRuns {
     @Override
     public Set<String> now() {
         return Set.copyOf(jdbc.sql("select root_id from caution where " + OPEN)
-                .query(String.class)
+                .query((row, index) -> row.getString(1))
                 .list());
     }
 

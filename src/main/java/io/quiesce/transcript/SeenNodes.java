@@ -13,6 +13,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +32,9 @@ public final class SeenNodes implements PresenceListener {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final String UPDATE =
-            "update seen_node set presence = ?, seen_at = ? where cluster = ? and node = ? and seen_at <= ?";
+            """
+            update seen_node set presence = ?, seen_at = ?, shut_down = (shut_down and ?)
+            where cluster = ? and node = ? and seen_at <= ?""";
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -55,7 +58,7 @@ public final class SeenNodes implements PresenceListener {
                 .list();
     }
 
-    /** Ignores database failures. Only pages read sightings, so a lost one must not fail the step. */
+    /** Ignores database failures. No change depends on a sighting, so a lost one must not fail the step. */
     private static void tryToWrite(Runnable write) {
         try {
             write.run();
@@ -67,6 +70,21 @@ public final class SeenNodes implements PresenceListener {
     @Override
     public void saw(Target target, NodePresence presence) {
         tryToWrite(() -> keep(target, presence));
+    }
+
+    @Override
+    public void wasShutDown(Target target) {
+        tryToWrite(() -> jdbc.sql("update seen_node set shut_down = true where cluster = ? and node = ?")
+                .params(target.cluster(), target.node())
+                .update());
+    }
+
+    /** Returns the nodes that a run has shut down, and that have not been seen up since. */
+    public Set<String> shutDown(String cluster) {
+        return Set.copyOf(jdbc.sql("select node from seen_node where cluster = ? and shut_down")
+                .param(cluster)
+                .query((row, index) -> row.getString(1))
+                .list());
     }
 
     private void keep(Target target, NodePresence presence) {
@@ -90,7 +108,7 @@ public final class SeenNodes implements PresenceListener {
     private int change(String update, Target target, NodePresence presence, Instant now) {
         OffsetDateTime at = now.atOffset(ZoneOffset.UTC);
         return jdbc.sql(update)
-                .params(presence.name(), at, target.cluster(), target.node(), at)
+                .params(presence.name(), at, presence != NodePresence.UP, target.cluster(), target.node(), at)
                 .update();
     }
 

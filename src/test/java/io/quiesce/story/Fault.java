@@ -39,6 +39,8 @@ enum Fault {
 
     // VxVM
 
+    /** The node has I/O fencing, and the port of CFS stays open when it has left. */
+    GAB_PORTS_OPEN,
     /** The program dd has the volume journal open. */
     JOURNAL_HELD,
     /** The program rman has a file open in /data. */

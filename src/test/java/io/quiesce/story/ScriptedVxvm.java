@@ -182,6 +182,9 @@ final class ScriptedVxvm extends ScriptedCluster {
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
         return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership 01\n"
+                + (has(node, Fault.GAB_PORTS_OPEN)
+                        ? "Port b gen 967902 membership 01\nPort f gen 967903 membership 01\n"
+                        : "")
                 + (isMember(node) ? ofCvm : "");
     }
 

@@ -51,8 +51,15 @@ abstract class Story<C extends ScriptedCluster> {
     static final Duration PLAN_AGES = Duration.ofMinutes(16);
 
     /** The tables in which a run leaves something for later runs. */
-    private static final List<String> RECORDS =
-            List.of("lease", "machine_lock", "drawn_record", "shutdown_record", "leave_record", "seen_node");
+    private static final List<String> RECORDS = List.of(
+            "lease",
+            "machine_lock",
+            "drawn_record",
+            "shutdown_record",
+            "leave_record",
+            "seen_node",
+            "caution",
+            "cluster_state");
 
     private final Function<Clock, C> newHosts;
 

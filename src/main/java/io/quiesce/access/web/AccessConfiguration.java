@@ -77,6 +77,7 @@ class AccessConfiguration {
         "/start/**",
         "/power-failure",
         "/readiness",
+        "/clusters/**",
         "/login",
         "/logout"
     };

@@ -28,7 +28,9 @@ public final class FlushProof {
     private static Optional<String> doubt(String node, String key, Optional<Volume> volume, VolumeSample sample) {
         if (volume.isEmpty()) {
             // a volume that a complete listing lacks was deleted
-            boolean isListed = sample.notRead().isEmpty() && sample.faults().isEmpty() && !sample.volumes().isEmpty();
+            boolean isListed = sample.notRead().isEmpty()
+                    && sample.faults().isEmpty()
+                    && !sample.volumes().isEmpty();
             return isListed ? Optional.empty() : Optional.of("the volumes could not be listed");
         }
         VolumeState state = volume.get().state();

@@ -47,8 +47,12 @@ public final class RestartFindings {
                 shutdown -> rules.checkRecord(shutdown, usedBy, states),
                 () -> rules.findings.add(needsConsent(cluster.name(), RestartCode.NO_RECORD)));
         states.forEach(rules::checkPresence);
-        plan.unflushed().forEach(data -> rules.findings.add(needsConsent(
-                data.node().isEmpty() ? cluster.name() : data.node(), RestartCode.UNFLUSHED, data.holder(), data.what())));
+        plan.unflushed()
+                .forEach(data -> rules.findings.add(needsConsent(
+                        data.node().isEmpty() ? cluster.name() : data.node(),
+                        RestartCode.UNFLUSHED,
+                        data.holder(),
+                        data.what())));
         return rules.findings.stream().sorted().distinct().toList();
     }
 

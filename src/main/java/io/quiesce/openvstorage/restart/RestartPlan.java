@@ -1,11 +1,11 @@
 package io.quiesce.openvstorage.restart;
 
-import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.health.Problem;
 import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
@@ -43,7 +43,8 @@ public record RestartPlan(
         List<UnflushedData> unflushed)
         implements StackPlan {
 
-    public static final String VERIFY_FLUSH = "verify with a temporary snapshot that the unflushed data has reached the backend";
+    public static final String VERIFY_FLUSH =
+            "verify with a temporary snapshot that the unflushed data has reached the backend";
 
     public RestartPlan {
         backends = List.copyOf(backends);
@@ -57,7 +58,15 @@ public record RestartPlan(
     }
 
     /** A plan without unflushed data. */
-    public RestartPlan(String cluster, String shutdown, List<String> backends, List<String> masters, List<String> extras, List<String> leftAlone, List<MachineToStart> machines, List<String> known) {
+    public RestartPlan(
+            String cluster,
+            String shutdown,
+            List<String> backends,
+            List<String> masters,
+            List<String> extras,
+            List<String> leftAlone,
+            List<MachineToStart> machines,
+            List<String> known) {
         this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
     }
 

@@ -130,7 +130,8 @@ public record Survey(
         Map<String, String> disks = new TreeMap<>();
         volumes.keySet().forEach(node -> volumesOn(node).ifPresent(report -> report.disks()
                 // the owner knows only the file, and the node of the machine adds its name
-                .forEach((key, name) -> disks.merge(key, name, (one, other) -> one.length() < other.length() ? other : one))));
+                .forEach((key, name) ->
+                        disks.merge(key, name, (one, other) -> one.length() < other.length() ? other : one))));
         return disks;
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.shutdown;
 
-import java.util.stream.Stream;
 import io.quiesce.plan.Naming;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one node may hold that a shutdown did not get into the backend. Stored with the plan of a restart.
@@ -26,7 +26,11 @@ public record UnflushedData(String node, List<String> volumes, List<String> disk
 
     /** Adds what another run left on the same node. */
     public UnflushedData and(UnflushedData more) {
-        return new UnflushedData(node, union(volumes, more.volumes), union(disks, more.disks), bytes == 0 || more.bytes == 0 ? 0 : bytes + more.bytes);
+        return new UnflushedData(
+                node,
+                union(volumes, more.volumes),
+                union(disks, more.disks),
+                bytes == 0 || more.bytes == 0 ? 0 : bytes + more.bytes);
     }
 
     private static List<String> union(List<String> one, List<String> other) {

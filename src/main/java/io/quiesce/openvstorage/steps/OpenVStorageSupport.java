@@ -7,6 +7,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
+import io.quiesce.openvstorage.steps.health.CheckEnvironment;
 import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
@@ -41,7 +42,8 @@ public final class OpenVStorageSupport implements StackSupport {
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
             Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
             Map.entry(SurveyedRestart.RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
-            Map.entry("open-vstorage-health-check", Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
+            Map.entry(OpenVStorage.STACK.statusRunbook(), Map.of()),
+            Map.entry(CheckEnvironment.HEALTH_CHECK, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
             Map.entry("open-vstorage-stop-server", SERVER_SETTINGS));
 
     private final ObjectProvider<ShutdownRecords> records;
@@ -88,6 +90,11 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public List<Debt> owed(String runId) {
         return owed.getObject().of(runId);
+    }
+
+    @Override
+    public void keepCautions(String runId) {
+        owed.getObject().keepCautions(runId);
     }
 
     @Override

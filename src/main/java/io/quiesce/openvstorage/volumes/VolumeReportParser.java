@@ -47,7 +47,8 @@ final class VolumeReportParser {
     private void add(JsonNode json, String line) {
         String vpool = json.path("vpool").asText();
         if (json.hasNonNull("disk")) {
-            String machine = json.hasNonNull("machine") ? " of " + json.path("machine").asText() : "";
+            String machine =
+                    json.hasNonNull("machine") ? " of " + json.path("machine").asText() : "";
             String name = json.path("disk").asText() + machine;
             disks.put(vpool + "/" + json.path("id").asText(), name);
         } else if (json.hasNonNull("volume")) {

@@ -143,7 +143,13 @@ public final class ReadOnlyEnds {
     }
 
     /** Records the end of a run, and tells the listeners. Does nothing unless the run is read-only. */
-    public void ended(String runId) {
+    public void ended(String runId, boolean reachedAnEnd) {
+        if (!reachedAnEnd
+                && runs.of(runId)
+                        .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
+                        .isPresent()) {
+            keepUnknown(runId, "The status run was aborted or deleted.");
+        }
         if (runs.keepEnd(runId)) {
             runs.of(runId).ifPresent(run -> listeners.forEach(listener -> listener.over(run)));
         }
@@ -155,7 +161,7 @@ public final class ReadOnlyEnds {
             if (leases.runExists(run.id())) {
                 incident(run).or(() -> timeout(run)).ifPresent(why -> stop(run, why));
             } else {
-                transaction.executeWithoutResult(status -> ended(run.id()));
+                transaction.executeWithoutResult(status -> ended(run.id(), false));
             }
         }
     }

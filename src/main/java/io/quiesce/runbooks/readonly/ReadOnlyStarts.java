@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.readonly;
 
-import io.quiesce.inventory.Cluster;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.HashMap;
 import java.util.List;
@@ -42,9 +41,9 @@ public final class ReadOnlyStarts {
         return start(runbook, all, person);
     }
 
-    /** Like {@link #planOnly}, for the status runbook of the cluster's stack. */
-    public String status(Cluster cluster, String reason, String person) {
-        return start(cluster.stack().statusRunbook(), Map.of("cluster", cluster.name(), "reason", reason), person);
+    /** Like {@link #planOnly}, for a status runbook. */
+    public String status(String runbook, String cluster, String reason, String person) {
+        return start(runbook, Map.of("cluster", cluster, "reason", reason), person);
     }
 
     /** The engine records the authenticated name as the starter, and asks for the rights of its groups. */

@@ -14,6 +14,7 @@ import org.springframework.web.servlet.ModelAndView;
 @ControllerAdvice(
         assignableTypes = {
             FrontPage.class,
+            CheckNowForm.class,
             RunSearchPage.class,
             RunPages.class,
             InAdvancePages.class,

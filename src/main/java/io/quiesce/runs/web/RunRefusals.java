@@ -20,6 +20,7 @@ import org.springframework.web.servlet.HandlerMapping;
 @RestControllerAdvice(
         assignableTypes = {
             RunApi.class,
+            ClusterApi.class,
             ReadinessApi.class,
             RunControlApi.class,
             RunDownloads.class,

@@ -60,6 +60,11 @@ public final class PresenceProbe {
         return silent;
     }
 
+    /** Records that a run has shut the node down, so that its later silence means "off". */
+    public void wasShutDown(Target target) {
+        presenceListener.wasShutDown(target);
+    }
+
     private Optional<PowerState> powerOf(Target target, CommandRunner runner) {
         return inventory
                 .cluster(target.cluster())

@@ -47,7 +47,8 @@ public final class KnownRunbooks implements Originals {
 
     @Override
     public Optional<String> of(String runbook) {
-        return stacksWithoutSupport.stream().anyMatch(stack -> stack.isOf(runbook))
+        return runbook.equals(Stack.GENERIC_STATUS)
+                        || stacksWithoutSupport.stream().anyMatch(stack -> stack.isOf(runbook))
                 ? Optional.of(runbook)
                 : Originals.super.of(runbook);
     }

@@ -61,7 +61,7 @@ final class StartCheck {
     }
 
     private Optional<ReadOnlyRun.Kind> readOnlyKind(String runbook, StartVariables start) {
-        if (runbook.equals(inventory.require(start.cluster()).stack().statusRunbook())) {
+        if (inventory.require(start.cluster()).stack().isStatusRunbook(runbook)) {
             return Optional.of(ReadOnlyRun.Kind.STATUS);
         }
         return start.planOnly() ? Optional.of(ReadOnlyRun.Kind.PLAN_ONLY) : Optional.empty();
@@ -73,7 +73,7 @@ final class StartCheck {
             return Optional.of("There is no cluster '%s'; the inventory has %s.".formatted(start.cluster(), clusters));
         }
         Cluster cluster = inventory.require(start.cluster());
-        if (!cluster.stack().isOf(runbook)) {
+        if (!cluster.stack().isOf(runbook) && !cluster.stack().isStatusRunbook(runbook)) {
             return Optional.of("The cluster '%s' runs %s, and the runbook '%s' is not for that stack."
                     .formatted(cluster.name(), cluster.stack().id(), runbook));
         }

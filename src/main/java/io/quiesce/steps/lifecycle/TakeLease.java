@@ -6,6 +6,7 @@ import io.quiesce.execution.api.InputKind;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.LeaseHeld;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.LockTaken;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.steps.support.LeaveOut;
@@ -14,6 +15,7 @@ import io.quiesce.steps.support.StartRefused;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -123,6 +125,7 @@ final class TakeLease implements JavaDelegate {
     private final ObjectProvider<IdentityService> identity;
     private final Clock clock;
     private final ReadOnlyRuns readOnlyRuns;
+    private final List<LockTaken> listeners;
 
     TakeLease(
             StartCheck check,
@@ -131,7 +134,8 @@ final class TakeLease implements JavaDelegate {
             Transcript transcript,
             ObjectProvider<IdentityService> identity,
             Clock clock,
-            ReadOnlyRuns readOnlyRuns) {
+            ReadOnlyRuns readOnlyRuns,
+            List<LockTaken> listeners) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -139,6 +143,7 @@ final class TakeLease implements JavaDelegate {
         this.identity = identity;
         this.clock = clock;
         this.readOnlyRuns = readOnlyRuns;
+        this.listeners = listeners;
     }
 
     @Override
@@ -199,6 +204,7 @@ final class TakeLease implements JavaDelegate {
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
+        listeners.forEach(listener -> listener.taken(lease));
     }
 
     private static boolean isRoutine(Lease lease, ReadOnlyRun.Kind kind) {

@@ -58,6 +58,7 @@ public final class PowerWait {
             if (sighting.isDown()) {
                 note(context, target, sighting);
                 wentOff.accept(target);
+                presenceProbe.wasShutDown(target);
                 controllers.wentOff(context.runId(), target, context.runner());
             } else {
                 up.put(target, sighting);

@@ -54,6 +54,11 @@ public final class RunValues {
         records.change(runId, record -> record.with(Map.of(name, values)));
     }
 
+    /** Returns what {@link #keep(String, String, List)} has stored; empty if nothing. */
+    public List<String> kept(String runId, String name) {
+        return records.of(runId).values().getOrDefault(name, List.of());
+    }
+
     /** Returns empty until the piece of work has stored some progress. */
     public Optional<CommandProgress> progress(StepContext context) {
         return Optional.ofNullable(records.of(context.runId()).visits().get(context.workId()));

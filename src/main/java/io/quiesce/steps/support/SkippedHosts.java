@@ -1,6 +1,8 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.command.Target;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Naming;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.DecisionRule;
@@ -21,18 +23,36 @@ public final class SkippedHosts implements DecisionRule {
     /** The steps at which a person can skip a host that does not come up. */
     public static final Set<String> STEPS = Set.of(SharedSteps.SWITCH_ON_HOSTS, "waitUntilHostsAnswer");
 
+    /** The name under which <i>Check hosts</i> stores the hosts that did not answer. */
+    public static final String ABSENT = "hostsAbsent";
+
     private final Decisions decisions;
     private final DeployedDiagram diagrams;
     private final Transcript transcript;
+    private final RunValues values;
+    private final ReadOnlyRuns readOnlyRuns;
 
-    SkippedHosts(Decisions decisions, DeployedDiagram diagrams, Transcript transcript) {
+    SkippedHosts(
+            Decisions decisions,
+            DeployedDiagram diagrams,
+            Transcript transcript,
+            RunValues values,
+            ReadOnlyRuns readOnlyRuns) {
         this.decisions = decisions;
         this.diagrams = diagrams;
         this.transcript = transcript;
+        this.values = values;
+        this.readOnlyRuns = readOnlyRuns;
     }
 
-    /** Returns the names of the hosts that later steps leave out. */
+    /** Returns the names of the hosts that later steps leave out. In a status run, these are the absent ones. */
     public Set<String> of(String runId) {
+        if (readOnlyRuns
+                .of(runId)
+                .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
+                .isPresent()) {
+            return Set.copyOf(values.kept(runId, ABSENT));
+        }
         Set<String> skipped = decisions.skipped(runId, STEPS);
         return skipped.isEmpty() || mayShutDownLater(diagrams.of(runId).acts()) ? Set.of() : skipped;
     }

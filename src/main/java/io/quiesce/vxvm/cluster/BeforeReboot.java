@@ -29,9 +29,10 @@ public final class BeforeReboot {
         List<String> open = portsInTheWay(node);
         return open.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Before %s is rebooted or switched off, close its GAB ports (open: %s), or another node may panic."
-                        .formatted(node.node(), String.join(", ", open))
-                        + " 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
+                : Optional.of(
+                        "Before %s is rebooted or switched off, close its GAB ports (open: %s), or another node may panic."
+                                        .formatted(node.node(), String.join(", ", open))
+                                + " 'hastop -local' stops VCS and closes h, 'fsclustadm cfsdeinit' closes f.");
     }
 
     /** Returns the ports that a member will still have open when it has left; none if it has no fencing. */

@@ -4,12 +4,12 @@ import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
-import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
 import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import java.util.ArrayList;
@@ -56,7 +56,8 @@ public final class LeaveFindings {
             findings.add(needsConsent(node, LeaveCode.GAB_PORTS_STAY_OPEN, ports));
         }
         member.vcs().ifPresent(vcs -> findings.addAll(new GroupFindings(survey, plan, vcs).all()));
-        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, survey.programsOfGroups())).all(member, survey.openness()));
+        findings.addAll(new VolumeFindings(plan, StoppedPrograms.of(plan, survey.programsOfGroups()))
+                .all(member, survey.openness()));
     }
 
     /** A cluster is quiet if nothing changed between two looks. */

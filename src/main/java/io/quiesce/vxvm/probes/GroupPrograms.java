@@ -46,7 +46,8 @@ public final class GroupPrograms {
             Set<String> programs = byGroup.computeIfAbsent(table.value(row.object(), "Group"), any -> new TreeSet<>());
             if (row.attribute().equals("Type") && row.value().equals("Oracle")) {
                 programs.addAll(List.of("oracle", "ora_"));
-            } else if (Set.of("MonitorProcesses", "PathName").contains(row.attribute()) && !row.value().isEmpty()) {
+            } else if (Set.of("MonitorProcesses", "PathName").contains(row.attribute())
+                    && !row.value().isEmpty()) {
                 // an entry is a command line, and the entries are separated by tabs or several blanks
                 for (String line : row.value().split("\\t|\\s{2,}", -1)) {
                     programs.add(line.strip().replaceFirst("\\s.*", "").replaceFirst(".*/", ""));

@@ -29,6 +29,8 @@ import org.springframework.stereotype.Component;
 @Component
 public final class VxvmSupport implements StackSupport {
 
+    static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
+
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
             Map.of(
@@ -40,7 +42,9 @@ public final class VxvmSupport implements StackSupport {
                     StartSetting.choice("serviceGroups", "switch", "offline", "switch")),
             SurveyedRejoin.REJOIN,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
-            "vxvm-assess-recovery",
+            Vxvm.STACK.statusRunbook(),
+            Map.of(),
+            ASSESS_RECOVERY,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT));
 
     private final ObjectProvider<LeaveRecords> records;

@@ -38,7 +38,8 @@ class FlushProofTest {
 
     @Test
     void aSilentNodeProvesNothing() {
-        assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of(at("m1"), unreachable())))).isPresent();
+        assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of(at("m1"), unreachable()))))
+                .isPresent();
         assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of()))).isPresent();
     }
 }

@@ -3,14 +3,14 @@ package io.quiesce.openvstorage.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.plan.PlannedAct;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.node.Fixtures;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.PlannedAct;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +136,8 @@ class RestartPlanTest {
     void unflushedDataIsAWarningAboutItsHostAndAChangeOfThePlan() {
         Optional<PastShutdown> before = allMastersStopped();
         RestartPlan plain = RestartPlan.of(cluster, before);
-        RestartPlan plan = plain.withUnflushed(List.of(new UnflushedData("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
+        RestartPlan plan =
+                plain.withUnflushed(List.of(new UnflushedData("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
 
         assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
                 .containsExactly(Finding.needsConsent("m1", RestartCode.UNFLUSHED, "m1", "up to 1 MiB of db01.raw"));

@@ -178,10 +178,12 @@ class VolumesTest {
 
     @Test
     void namesAVolumeThatNoMachineUsesByItsFile() {
-        vp1("'a': {'owner': 'vp1M1', 'snapshots': [], 'path': '/archive.raw'}, 'b': {'owner': 'vp1M2', 'snapshots': [], 'path': '/a.raw'}");
+        vp1(
+                "'a': {'owner': 'vp1M1', 'snapshots': [], 'path': '/archive.raw'}, 'b': {'owner': 'vp1M2', 'snapshots': [], 'path': '/a.raw'}");
         host.file("/vp1/archive.raw", "").file("/vp1/a.raw", "");
 
-        VolumeReport seen = answerOf(volumes.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", directory + "/vp1"))));
+        VolumeReport seen = answerOf(
+                volumes.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", directory + "/vp1"))));
 
         assertThat(seen.disks()).isEqualTo(Map.of("vp1/a", "archive.raw"));
     }

@@ -101,6 +101,7 @@ public final class Forked implements AutoCloseable {
             ProcessBuilder builder = new ProcessBuilder(line);
             // as in config/application.properties, which a forked engine does not see
             builder.environment().put("QUIESCE_SCHEDULE_ENABLED", "false");
+            builder.environment().put("QUIESCE_STATUS_AFTERRUNS", "false");
             Process process = builder.directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())

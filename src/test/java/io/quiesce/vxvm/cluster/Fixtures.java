@@ -382,7 +382,8 @@ public final class Fixtures {
                     .filter(node -> !silent.contains(node.name) && !notLookedAtAgain.contains(node.name))
                     .forEach(node -> again.put(node.name, read(node.membership())));
             again.putAll(later);
-            return new LeaveSurvey(leaving, look(leaving), opened(), others(), again, running, Map.of(), programsOfGroups);
+            return new LeaveSurvey(
+                    leaving, look(leaving), opened(), others(), again, running, Map.of(), programsOfGroups);
         }
 
         public LeavePlan plan() {

@@ -9,8 +9,6 @@ import static io.quiesce.vxvm.cluster.Fixtures.silent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.inventory.Application;
-import java.util.Set;
-import java.util.Map;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.VxvmFindingAssertions;
@@ -22,6 +20,8 @@ import io.quiesce.vxvm.plan.OpenVolumeCode;
 import io.quiesce.vxvm.vcs.ResourceTrouble;
 import io.quiesce.vxvm.vcs.VcsCode;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
@@ -229,7 +229,11 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
 
         @Test
         void doesNotAskAboutProgramsThatTheRunStops() {
-            String group = cvm.plan().moves().stream().filter(move -> !move.mounts()).findFirst().orElseThrow().group();
+            String group = cvm.plan().moves().stream()
+                    .filter(move -> !move.mounts())
+                    .findFirst()
+                    .orElseThrow()
+                    .group();
             cvm.programsOfGroups = Map.of(group, Set.of("oracle"), "elsewhere", Set.of("rman"));
             cvm.applications.add(new Application("collector", "status", "stop", "start"));
             cvm.running = Set.of("collector");
@@ -238,7 +242,8 @@ class GroupAndVolumeFindingsTest extends VxvmFindingAssertions {
                     new Holder(HolderKind.PROCESS, "pid 2 (collectord, user collect)"),
                     new Holder(HolderKind.PROCESS, "pid 3 (rman, user oracle)"));
 
-            assertThat(graver()).singleElement().satisfies(finding -> assertThat(finding.values().get("programs"))
+            assertThat(graver()).singleElement().satisfies(finding -> assertThat(
+                            finding.values().get("programs"))
                     .containsExactly("pid 3 (rman, user oracle)"));
         }
 

@@ -54,7 +54,10 @@ public final class LateFlush {
             return Optional.of(Map.of());
         }
         // stored first, so that the clean-up after an abort finds the snapshots
-        debts.keep(context.runId(), DebtKind.SNAPSHOTS, plan.unflushed().stream().flatMap(data -> data.disks().stream()).toList());
+        debts.keep(
+                context.runId(),
+                DebtKind.SNAPSHOTS,
+                plan.unflushed().stream().flatMap(data -> data.disks().stream()).toList());
         VolumeSample sample = ask(context, plan, Volumes::pollAndBegin);
         if (context.waited().compareTo(TIMEOUT) < 0
                 && plan.unflushed().stream().anyMatch(data -> FlushProof.isUploading(data, sample))) {
@@ -73,7 +76,10 @@ public final class LateFlush {
     private void keepStatement(StepContext context, String cluster, UnflushedData data, Optional<String> doubt) {
         String topic = UnflushedData.TOPIC;
         Caution statement = doubt.map(why -> Caution.warning(
-                        cluster, data.node(), topic, "%s Checked after the restart: %s.".formatted(data.warning(), why)))
+                        cluster,
+                        data.node(),
+                        topic,
+                        "%s Checked after the restart: %s.".formatted(data.warning(), why)))
                 .orElseGet(() -> Caution.allClear(
                         cluster,
                         data.node(),
@@ -120,8 +126,8 @@ public final class LateFlush {
         NodeProbe probe = new NodeProbe(context.runner(), context.clock());
         Map<Target, Reading<NodeFacts>> facts = context.fanOut()
                 .over(Target.listOf(plan.cluster(), nodes), node -> Reading.readable(() -> probe.read(node)));
-        Map<Target, List<VPoolAccess>> pools =
-                Flush.accessesByNode(NodeReadings.answers(facts), cluster.orElseThrow().vpools());
+        Map<Target, List<VPoolAccess>> pools = Flush.accessesByNode(
+                NodeReadings.answers(facts), cluster.orElseThrow().vpools());
         Map<Target, Reading<VolumeReport>> reports = new TreeMap<>();
         facts.forEach((node, reading) -> {
             if (reading instanceof Reading.NotRead<NodeFacts> failed) {
@@ -132,7 +138,9 @@ public final class LateFlush {
             Volumes volumes = new Volumes(context.runner());
             String snapshot = LeftoverNames.snapshot(context.runId());
             reports.putAll(context.fanOut()
-                    .over(pools.keySet(), node -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
+                    .over(
+                            pools.keySet(),
+                            node -> request.ask(volumes, node, pools.getOrDefault(node, List.of()), snapshot)));
         }
         return Flush.sample(reports);
     }

@@ -1,7 +1,5 @@
 package io.quiesce.openvstorage.steps.flush;
 
-import io.quiesce.openvstorage.steps.state.ShutdownRecord;
-import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
@@ -10,7 +8,9 @@ import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.openvstorage.steps.state.LeftoverNames;
+import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.volumes.VPoolProbe;
 import io.quiesce.openvstorage.volumes.Volume;
@@ -34,7 +34,11 @@ public final class LeftOnVolumes {
     private final RecordPerRun<HealthRecord> healthRecords;
     private final LateFlush lateFlush;
 
-    LeftOnVolumes(ApprovedPlan plans, ShutdownRecords records, RecordPerRun<HealthRecord> healthRecords, LateFlush lateFlush) {
+    LeftOnVolumes(
+            ApprovedPlan plans,
+            ShutdownRecords records,
+            RecordPerRun<HealthRecord> healthRecords,
+            LateFlush lateFlush) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;

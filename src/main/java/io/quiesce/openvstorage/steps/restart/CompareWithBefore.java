@@ -1,9 +1,5 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.steps.support.Pauses;
-import java.time.Duration;
-import java.util.ArrayList;
-import io.quiesce.openvstorage.steps.flush.LateFlush;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
@@ -15,12 +11,16 @@ import io.quiesce.openvstorage.restart.Comparison;
 import io.quiesce.openvstorage.restart.Comparison.Difference;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.restart.StateBeforeShutdown;
+import io.quiesce.openvstorage.steps.flush.LateFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.plan.DebtKind;
+import io.quiesce.steps.support.Pauses;
 import io.quiesce.transcript.Debts;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +64,10 @@ final class CompareWithBefore implements Step {
             return Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(1), Duration.ofSeconds(10)));
         }
         List<Difference> differences = new ArrayList<>();
-        unflushed.get().forEach((where, why) -> differences.add(
-                new Difference(where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
+        unflushed
+                .get()
+                .forEach((where, why) -> differences.add(new Difference(
+                        where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         if (!record.services().isEmpty()) {
             NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);

@@ -77,7 +77,9 @@ final class RestartWording {
         machines.forEach(
                 (node, count) -> table.add(node, null, change, "start " + Naming.counted(count, "virtual machine")));
         table.nextNumber();
-        plan.unflushed().forEach(data -> table.add(data.node().isEmpty() ? "all" : data.node(), null, change, RestartPlan.VERIFY_FLUSH));
+        plan.unflushed()
+                .forEach(data ->
+                        table.add(data.node().isEmpty() ? "all" : data.node(), null, change, RestartPlan.VERIFY_FLUSH));
         return table.rows();
     }
 

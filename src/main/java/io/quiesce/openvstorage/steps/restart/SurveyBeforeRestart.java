@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps.restart;
 
-import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
@@ -11,6 +10,7 @@ import io.quiesce.openvstorage.restart.PastShutdown;
 import io.quiesce.openvstorage.restart.PresenceBeforeRestart;
 import io.quiesce.openvstorage.restart.RestartFindings;
 import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.state.LastShutdown;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.plan.Finding;
@@ -53,7 +53,8 @@ final class SurveyBeforeRestart implements PlanSurvey {
             PresenceProbe presenceProbe,
             OwnControllers controllers,
             ApprovedPlan plans,
-            HostCheck hosts, OutstandingOfShutdown outstanding) {
+            HostCheck hosts,
+            OutstandingOfShutdown outstanding) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
@@ -82,7 +83,8 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
-        RestartPlan plan = RestartPlan.of(cluster, before).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
+        RestartPlan plan =
+                RestartPlan.of(cluster, before).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
         findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
         SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));

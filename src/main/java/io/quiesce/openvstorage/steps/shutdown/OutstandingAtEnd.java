@@ -1,11 +1,8 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
-import io.quiesce.openvstorage.shutdown.UnflushedData;
-import java.util.stream.Collectors;
-import java.util.Objects;
-import java.util.HashMap;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.plan.Debt;
@@ -13,12 +10,15 @@ import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.transcript.Sample;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,8 +65,10 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
     }
 
     private Set<String> unflushedVolumes(Optional<Sample> flush, List<DrainRow> rest) {
-        Set<String> named =
-                new TreeSet<>(flush.isPresent() ? rest.stream().map(DrainRow::what).toList() : volumes().toList());
+        Set<String> named = new TreeSet<>(
+                flush.isPresent()
+                        ? rest.stream().map(DrainRow::what).toList()
+                        : volumes().toList());
         plan.pools().stream()
                 .filter(pool -> notFlushed.contains(pool.vpool()) || notFlushed.contains(pool.node()))
                 .flatMap(PlannedFlush::volumeKeys)
@@ -98,10 +100,14 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 .forEach((node, its) -> byNode.add(new UnflushedData(
                         node,
                         its,
-                        its.stream().map(key -> plan.disks().getOrDefault(key, key)).toList(),
+                        its.stream()
+                                .map(key -> plan.disks().getOrDefault(key, key))
+                                .toList(),
                         // a sum without some of its parts would be no upper bound
                         its.stream().allMatch(key -> bytes.getOrDefault(key, 0L) > 0)
-                                ? its.stream().mapToLong(key -> bytes.getOrDefault(key, 0L)).sum()
+                                ? its.stream()
+                                        .mapToLong(key -> bytes.getOrDefault(key, 0L))
+                                        .sum()
                                 : 0)));
         return byNode;
     }

@@ -1,16 +1,12 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
-import io.quiesce.openvstorage.shutdown.PoolToFlush;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import io.quiesce.plan.Caution;
-import io.quiesce.transcript.Cautions;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.openvstorage.steps.flush.DeleteSnapshots;
 import io.quiesce.openvstorage.steps.flush.SampleFlush;
@@ -20,11 +16,13 @@ import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.openvstorage.vms.MachineToStop;
+import io.quiesce.plan.Caution;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.RecordPerRun;
+import io.quiesce.transcript.Cautions;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
@@ -33,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Gathers the stored facts of a run to compute its debts at the end. */
@@ -54,7 +54,8 @@ public final class OutstandingOfShutdown {
             RecordPerRun<HealthRecord> healthRecords,
             Transcript transcript,
             Decisions decisions,
-            Drains drains, Cautions cautions) {
+            Drains drains,
+            Cautions cautions) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
@@ -73,7 +74,8 @@ public final class OutstandingOfShutdown {
 
     private List<Debt> debtsOfPlan(String runId, ShutdownPlan plan) {
         Optional<Sample> last = lastSample(runId);
-        return atEnd(runId, plan).all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
+        return atEnd(runId, plan)
+                .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
     }
 
     private boolean isAnyNodeOff(String runId) {
@@ -97,7 +99,8 @@ public final class OutstandingOfShutdown {
         Optional<Sample> last = lastSample(runId);
         return plan(runId)
                 .filter(plan -> isAnyNodeOff(runId))
-                .map(plan -> atEnd(runId, plan).unflushedByNode(last, last.map(drains::read).orElse(List.of())))
+                .map(plan -> atEnd(runId, plan)
+                        .unflushedByNode(last, last.map(drains::read).orElse(List.of())))
                 .orElse(List.of());
     }
 
@@ -114,8 +117,8 @@ public final class OutstandingOfShutdown {
             (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
                     .forEach(node -> cautions.clear(cluster, node, UnflushedData.TOPIC, flush.at()));
         });
-        unflushed.forEach(
-                data -> cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedData.TOPIC, data.warning())));
+        unflushed.forEach(data ->
+                cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedData.TOPIC, data.warning())));
     }
 
     /**
@@ -128,8 +131,10 @@ public final class OutstandingOfShutdown {
         toUndo.filter(run -> cautions.of(run).isEmpty())
                 .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
         for (String run : cautions.runsWithOpen(cluster, UnflushedData.TOPIC)) {
-            List<String> open =
-                    cautions.of(run).stream().filter(Caution::isOpen).map(Caution::node).toList();
+            List<String> open = cautions.of(run).stream()
+                    .filter(Caution::isOpen)
+                    .map(Caution::node)
+                    .toList();
             unflushed(run).stream()
                     .filter(data -> open.contains(data.node()))
                     .forEach(data -> byNode.merge(data.node(), data, UnflushedData::and));

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.rules.checks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.inventory.Names;
+import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
@@ -66,16 +66,18 @@ public final class FormRules {
     public static Stream<Violation> missingForm(Contents contents) {
         return uses(contents)
                 .filter(use -> use.key() == null)
-                .filter(use -> use.ref() != null || needsForm(use.node()))
+                .filter(use -> use.ref() != null || needsForm(use))
                 .filter(use -> contents.form(use.ref()).isEmpty())
                 .filter(use -> use.ref() == null || !contents.read().mayHold(use.ref()))
                 .map(use -> use.ref() == null ? FormSentences.noForm(use) : FormSentences.formNotDeployed(use));
     }
 
-    /** A task without choices needs no form, because Tasklist offers a button to complete it. */
-    private static boolean needsForm(FlowNode node) {
-        return !(node instanceof UserTask task)
-                || ExtensionProperty.of(task, "choices").isPresent();
+    /** A task without choices needs no form, because Tasklist offers a button to complete it. Nor does a status runbook. */
+    private static boolean needsForm(FormUse use) {
+        if (!(use.node() instanceof UserTask task)) {
+            return !use.diagram().id().endsWith(Stack.STATUS);
+        }
+        return ExtensionProperty.of(task, "choices").isPresent();
     }
 
     /** Reports start forms that submit a misspelled or reserved variable, or lack a required one. */
@@ -118,7 +120,7 @@ public final class FormRules {
 
     public static Stream<Violation> choicesNotOffered(Contents contents) {
         return uses(contents)
-                .filter(use -> use.node() instanceof UserTask && needsForm(use.node()))
+                .filter(use -> use.node() instanceof UserTask && needsForm(use))
                 .flatMap(use -> choiceMisfits(contents, use).stream());
     }
 

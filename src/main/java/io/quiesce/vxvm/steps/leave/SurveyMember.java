@@ -1,6 +1,5 @@
 package io.quiesce.vxvm.steps.leave;
 
-import io.quiesce.vxvm.probes.GroupPrograms;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
@@ -20,6 +19,7 @@ import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.LeaveFindings;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveSurvey;
+import io.quiesce.vxvm.probes.GroupPrograms;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveWording;
@@ -97,8 +97,10 @@ final class SurveyMember implements PlanSurvey {
         Reading<Member> leaving = looks.remove(node);
         List<String> nodes = cluster.nodeNames();
         Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
-        Map<String, Set<String>> programs = leaving.asOptional().flatMap(Member::vcs).isPresent()
-                ? GroupPrograms.read(context.runner(), target) : Map.of();
+        Map<String, Set<String>> programs =
+                leaving.asOptional().flatMap(Member::vcs).isPresent()
+                        ? GroupPrograms.read(context.runner(), target)
+                        : Map.of();
         return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown, programs);
     }
 }

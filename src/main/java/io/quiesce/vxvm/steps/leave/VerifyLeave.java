@@ -1,17 +1,17 @@
 package io.quiesce.vxvm.steps.leave;
 
-import io.quiesce.command.Target;
-import io.quiesce.plan.Caution;
-import io.quiesce.transcript.Cautions;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.Caution;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.transcript.Cautions;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Sample;
 import io.quiesce.vxvm.cluster.BeforeReboot;

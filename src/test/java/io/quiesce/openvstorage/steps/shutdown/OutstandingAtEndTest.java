@@ -2,12 +2,11 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.shutdown.UnflushedData;
-import java.util.OptionalLong;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan.Unflushed;
+import io.quiesce.openvstorage.shutdown.UnflushedData;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.plan.Debt;
 import io.quiesce.steps.drain.DrainRow;
@@ -16,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

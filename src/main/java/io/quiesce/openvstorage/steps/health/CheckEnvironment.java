@@ -1,0 +1,85 @@
+package io.quiesce.openvstorage.steps.health;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.lease.CheckResults;
+import io.quiesce.openvstorage.health.ClusterAnswers;
+import io.quiesce.openvstorage.health.NodeExaminer;
+import io.quiesce.openvstorage.health.StatusResults;
+import io.quiesce.openvstorage.restart.PastShutdown;
+import io.quiesce.openvstorage.restart.StoppedGuests;
+import io.quiesce.openvstorage.steps.state.LastShutdown;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.vms.MachineToStart;
+import io.quiesce.openvstorage.vms.VirtualMachines;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.Remedy;
+import io.quiesce.steps.status.AbsentHosts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check environment",
+        keywords = {"status", "state"},
+        text = "For the status runbook. Checks services, Arakoon, vPools and volumes without writing to a vPool. "
+                + "It also reports virtual machines that a run has stopped and that are still off.",
+        raisesStepFailed = false)
+@Component
+public final class CheckEnvironment implements Step {
+
+    public static final String HEALTH_CHECK = "open-vstorage-health-check";
+
+    private final AbsentHosts absent;
+    private final LastShutdown lastShutdown;
+    private final CheckResults results;
+
+    CheckEnvironment(AbsentHosts absent, LastShutdown lastShutdown, CheckResults results) {
+        this.absent = absent;
+        this.lastShutdown = lastShutdown;
+        this.results = results;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Cluster cluster = context.cluster();
+        List<CheckResult> found = new ArrayList<>();
+        // first, because the restart that it offers also repairs services
+        List<MachineToStart> stopped = stoppedByRuns(cluster);
+        if (!stopped.isEmpty()) {
+            VirtualMachines guests = new VirtualMachines(context.runner());
+            found.add(StoppedGuests.of(
+                    cluster.name(),
+                    stopped,
+                    ask(context, node -> Reading.readable(() -> guests.list(node))),
+                    new Remedy(SurveyedRestart.RESTART, null)));
+        }
+        NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
+        ClusterAnswers answers =
+                new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
+        found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
+        results.keep(context.runId(), found);
+        return Outcome.done();
+    }
+
+    private List<MachineToStart> stoppedByRuns(Cluster cluster) {
+        return lastShutdown
+                .of(cluster.name())
+                .filter(shutdown ->
+                        lastShutdown.undoneBy(cluster.name(), shutdown).isEmpty())
+                .map(PastShutdown::machines)
+                .orElse(List.of());
+    }
+
+    private <T> Map<Target, T> ask(StepContext context, Function<Target, T> probe) {
+        List<Target> nodes = Target.listOf(context.cluster().name(), absent.answering(context));
+        return nodes.isEmpty() ? Map.of() : context.fanOut().over(nodes, probe);
+    }
+}

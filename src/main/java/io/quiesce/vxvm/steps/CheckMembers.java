@@ -1,0 +1,84 @@
+package io.quiesce.vxvm.steps;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.CheckResults;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.steps.status.AbsentHosts;
+import io.quiesce.transcript.Cautions;
+import io.quiesce.vxvm.cluster.BeforeReboot;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.status.MembershipResults;
+import io.quiesce.vxvm.status.StorageResults;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.RejoinPlan;
+import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check CVM and volumes",
+        keywords = {"status", "state"},
+        text = "For the status runbook. Finds out which nodes are members, and whether shared volumes are detached "
+                + "or being resynchronised. It also reports faulted service groups and open GAB ports.",
+        raisesStepFailed = false)
+@Component
+final class CheckMembers implements Step {
+
+    private final AbsentHosts absent;
+    private final LeaveRecords records;
+    private final Cautions cautions;
+    private final CheckResults results;
+
+    CheckMembers(AbsentHosts absent, LeaveRecords records, Cautions cautions, CheckResults results) {
+        this.absent = absent;
+        this.records = records;
+        this.cautions = cautions;
+        this.results = results;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        String cluster = context.cluster().name();
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeEach(cluster, absent.answering(context));
+        boolean isAnySilent = absent.isAnySilent(context);
+        Set<String> notPutBack = notPutBack(cluster, looks.keySet());
+        List<CheckResult> found = new ArrayList<>(
+                new MembershipResults(cluster, looks, isAnySilent, notPutBack, SurveyedRejoin.REJOIN).all());
+        found.addAll(new StorageResults(cluster, looks, VxvmSupport.ASSESS_RECOVERY).all());
+        results.keep(context.runId(), found);
+        clearGabCautions(context, looks);
+        return Outcome.done();
+    }
+
+    private Set<String> notPutBack(String cluster, Set<String> nodes) {
+        return nodes.stream()
+                .filter(node -> records.lastLeave(cluster, node)
+                        .filter(leave -> !RejoinPlan.undoing(leave.record()).isEmpty())
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
+    /** The warning is over once the node has closed its ports, is off, or is a member again. */
+    private void clearGabCautions(StepContext context, Map<String, Reading<Member>> looks) {
+        List<String> over = new ArrayList<>(absent.off(context));
+        Member.answeredAmong(looks).forEach((node, member) -> {
+            if (member.membership().isMember() || BeforeReboot.warning(member).isEmpty()) {
+                over.add(node);
+            }
+        });
+        over.forEach(node -> cautions.clear(
+                context.cluster().name(),
+                node,
+                BeforeReboot.TOPIC,
+                context.lease().takenAt()));
+    }
+}

@@ -1,0 +1,188 @@
+package io.quiesce.story;
+
+import static io.quiesce.plan.ClusterState.Service.DEGRADED;
+import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
+import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
+import static io.quiesce.plan.ClusterState.Service.UNKNOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.command.NodePresence;
+import io.quiesce.inventory.Stack;
+import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.plan.ClusterState;
+import io.quiesce.plan.Remedy;
+import io.quiesce.scenario.Desk;
+import io.quiesce.transcript.SeenNodes;
+import java.time.Duration;
+import java.util.Map;
+import org.camunda.bpm.engine.RuntimeService;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** When the state of a cluster is taken, and what it says of plain hosts. */
+class StatusStoriesIT extends StatusStory<ScriptedHosts> {
+
+    private static final String SHUTDOWN = "hosts-shutdown";
+    private static final Remedy RESTART = new Remedy("hosts-restart", null);
+
+    @LocalServerPort
+    private int port;
+
+    @Autowired
+    private SeenNodes seen;
+
+    @Autowired
+    private ReadOnlyRuns readOnlyRuns;
+
+    @Autowired
+    private RuntimeService runtime;
+
+    StatusStoriesIT() {
+        super(ScriptedHosts::new);
+    }
+
+    private long statusRunsSoFar() {
+        return jdbc.sql("select count(*) from read_only_run where kind = 'STATUS'")
+                .query(Long.class)
+                .single();
+    }
+
+    @Test
+    void eachRunKeepsTheStateThatItLeft() {
+        StoryRun shutdown = start(SHUTDOWN).approve();
+        shutdown.endsAt("End_HostsAreOff");
+        assertThat(status.isBeingChecked("hosts")).isTrue();
+        // the run's own shutdown proves "off" where no BMC does
+        hosts.fault("db-2", Fault.BMC_DEAD);
+        ClusterState off = after(shutdown);
+        hosts.fix("db-2", Fault.BMC_DEAD);
+
+        StoryRun restart = start("hosts-restart").approve();
+        restart.endsAt("End_HostsAreBack");
+
+        assertThat(off.service()).isEqualTo(SERVES_NO_DATA);
+        assertThat(off.remedy()).contains(RESTART);
+        assertThat(after(restart).service()).isEqualTo(SERVES_DATA);
+        assertThat(status.after(shutdown.id())).contains(off);
+        assertThat(status.latest("hosts")).isEqualTo(status.after(restart.id()));
+    }
+
+    @Test
+    void aStateThatBeganDuringARunIsNotTheStateAfterIt() {
+        StoryRun run = start(SHUTDOWN);
+        StoryRun.Question plan = run.asks("Task_ApprovePlan");
+        long before = statusRunsSoFar();
+        status.request("hosts", "operator");
+        statusRuns.startWhatIsDue();
+        String early = readOnlyRuns.active().get(0).id();
+
+        plan.answer("reject");
+
+        assertThat(after(run).runId()).isNotEqualTo(early);
+        assertThat(statusRunsSoFar()).isEqualTo(before + 2);
+    }
+
+    @Test
+    void aDeletedRunLeavesItsStoppedApplicationInTheState() {
+        hosts.fault("db-1", Fault.IGNORES_SHUTDOWN);
+        hosts.fault("db-2", Fault.IGNORES_SHUTDOWN);
+        StoryRun run = start(SHUTDOWN).approve();
+        run.asks("Task_ResolveFailure");
+
+        run.delete();
+
+        ClusterState state = after(run);
+        assertThat(state.service()).isEqualTo(DEGRADED);
+        assertThat(cells(state)).containsExactly("db-1: ledger stopped");
+        assertThat(state.remedy()).contains(RESTART);
+        ClusterState later = checkNow();
+        assertThat(later.since(later.problems().get(0))).isEqualTo(state.checkedAt());
+        hosts.startWorkload("ledger");
+        assertThat(checkNow().service()).isEqualTo(SERVES_DATA);
+    }
+
+    @Test
+    void silentHostsAreUnknownUntilTheirBmcsSayOff() {
+        ClusterState answered = checkNow();
+        hosts.nodes().forEach(host -> hosts.fault(host, Fault.BMC_DEAD));
+        hosts.nodes().forEach(hosts::cutPower);
+
+        ClusterState silent = checkNow();
+        hosts.fix("db-1", Fault.BMC_DEAD);
+        checkNow();
+
+        assertThat(silent.service()).isEqualTo(UNKNOWN);
+        assertThat(silent.lastAnswerAt()).isEqualTo(answered.checkedAt());
+        assertThat(seen.all())
+                .extracting(node -> node.target().node(), SeenNodes.LastSighting::presence)
+                .containsExactly(tuple("db-1", NodePresence.DOWN), tuple("db-2", NodePresence.UNKNOWN));
+    }
+
+    @Test
+    void aStatusRunThatIsCutShortGivesUnknown() {
+        status.request("hosts", "operator");
+        statusRuns.startWhatIsDue();
+        String id = readOnlyRuns.active().get(0).id();
+
+        runtime.deleteProcessInstance(id, "by mistake");
+
+        ClusterState state = status.latest("hosts").orElseThrow();
+        assertThat(state.service()).isEqualTo(UNKNOWN);
+        assertThat(state.problems().get(0).sentence()).contains("deleted");
+    }
+
+    @Test
+    void theGenericRunbookNeverSaysThatDataIsServed() {
+        time.pass(Duration.ofSeconds(1));
+        runtime.startProcessInstanceByKey(Stack.GENERIC_STATUS, Map.of("cluster", "hosts", "reason", "a test"));
+        settle();
+
+        assertThat(status.latest("hosts").orElseThrow().service()).isEqualTo(UNKNOWN);
+        assertThat(status.latest("hosts").orElseThrow().problems())
+                .singleElement()
+                .satisfies(problem -> assertThat(problem.name()).isEqualTo("Storage"));
+    }
+
+    @Test
+    void approversMayCheckAndAuditorsMayOnlyRead() {
+        Desk auditor = new Desk(port, "auditor");
+        assertThat(auditor.get("/clusters/hosts").body().path("state").asText()).isEqualTo("unknown");
+        assertThat(auditor.post("/clusters/hosts/check", Map.of()).status()).isEqualTo(403);
+        assertThat(new Desk(port, "editor").get("/clusters").status()).isEqualTo(403);
+        assertThat(new Desk(port, "approver")
+                        .post("/clusters/other/check", Map.of())
+                        .status())
+                .isEqualTo(404);
+        hosts.cutPower("db-2");
+        long before = statusRunsSoFar();
+
+        for (int click = 0; click < 5; click++) {
+            assertThat(new Desk(port, "approver")
+                            .post("/clusters/hosts/check", Map.of())
+                            .status())
+                    .isEqualTo(202);
+        }
+        settle();
+
+        // the engine's own timer may have started a run between two clicks
+        assertThat(statusRunsSoFar() - before).isBetween(1L, 2L);
+        JsonNode shown = auditor.get("/clusters/hosts").body();
+        assertThat(shown.path("state").asText()).isEqualTo("degraded");
+        assertThat(shown.at("/remedy/runbook").asText()).isEqualTo("hosts-restart");
+        assertThat(shown.at("/checks/0/nodes/0/name").asText()).isEqualTo("db-2");
+        assertThat(auditor.get("/clusters").body()).hasSize(4);
+    }
+
+    @Test
+    void noListOffersAStatusRunbook() {
+        assertThat(new Desk(port, "operator")
+                        .get("/engine-rest/process-definition?startableInTasklist=true")
+                        .body()
+                        .findValuesAsText("key"))
+                .contains(SHUTDOWN)
+                .noneMatch(key -> key.endsWith(Stack.STATUS));
+    }
+}

@@ -1,0 +1,53 @@
+package io.quiesce.story;
+
+import static io.quiesce.plan.ClusterState.Service.DEGRADED;
+import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.plan.Caution;
+import io.quiesce.plan.ClusterState;
+import io.quiesce.plan.Remedy;
+import io.quiesce.vxvm.plan.LeaveCode;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The state of a CVM cluster, and the warning about GAB ports. */
+class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
+
+    VxvmStatusStoriesIT() {
+        super(ScriptedVxvm::new);
+    }
+
+    @Test
+    void theGabWarningLastsFromThePlanUntilThePortsAreClosed() {
+        hosts.fault("vb-2", Fault.GAB_PORTS_OPEN);
+        StoryRun leave = start("vxvm-clean-leave", Map.of("node", "vb-2"));
+        leave.findings().assertHas(LeaveCode.GAB_PORTS_STAY_OPEN, "f");
+        leave.approve().endsAt("End_NodeHasLeftCleanly");
+
+        ClusterState state = after(leave);
+        assertThat(state.service()).isEqualTo(DEGRADED);
+        assertThat(cells(state)).containsExactly("vb-2: left the cluster", "vb-2: GAB ports open");
+        assertThat(state.remedy()).contains(new Remedy("vxvm-rejoin", "vb-2"));
+        assertThat(cautions.open()).extracting(Caution::node).containsExactly("vb-2");
+
+        hosts.fix("vb-2", Fault.GAB_PORTS_OPEN);
+        assertThat(cells(checkNow())).containsExactly("vb-2: left the cluster");
+        assertThat(cautions.of(leave.id())).singleElement().matches(caution -> !caution.isOpen());
+
+        StoryRun rejoin = start("vxvm-rejoin", Map.of("node", "vb-2")).approve();
+        rejoin.endsAt("End_NodeIsBack");
+        assertThat(after(rejoin).service()).isEqualTo(SERVES_DATA);
+    }
+
+    @Test
+    void aPulledPlugDegradesTheClusterAndOffersNoRunbookThatDoesNotExist() {
+        hosts.cutPower("vb-1");
+
+        ClusterState state = checkNow();
+
+        assertThat(state.service()).isEqualTo(DEGRADED);
+        assertThat(cells(state)).containsExactly("vb-1: off");
+        assertThat(state.remedy()).isEmpty();
+    }
+}
