@@ -391,9 +391,11 @@ function expandableTable({ columns, rows }) {
   if (rows.length === 0) {
     return paragraphs(['Nothing.']);
   }
+  const filled = [...columns.keys()].filter(index => rows.some(row => row[index]));
   const tableRow = row => element('tr', {},
-    ...row.map((text, index) => element('td', { 'data-label': columns[index], text })));
-  const head = element('thead', {}, element('tr', {}, ...columns.map(text => element('th', { scope: 'col', text }))));
+    ...filled.map(index => element('td', { 'data-label': columns[index], text: row[index] })));
+  const head = element('thead', {},
+    element('tr', {}, ...filled.map(index => element('th', { scope: 'col', text: columns[index] }))));
   const body = element('tbody', {}, ...rows.slice(0, INITIAL_ROWS).map(tableRow));
   const hiddenRows = rows.slice(INITIAL_ROWS);
   const moreButton = element('button', {

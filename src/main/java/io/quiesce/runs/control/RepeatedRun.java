@@ -2,6 +2,7 @@ package io.quiesce.runs.control;
 
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunState;
+import io.quiesce.runs.history.RunbookEnd;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
@@ -63,7 +64,8 @@ public final class RepeatedRun {
 
     /** Whether the run has ended because every answer to its plan was a rejection, and no runbook follows its end. */
     public boolean isRejected(RunFacts run) {
-        if (run.state() != RunState.ended || startable.ends().next(run).isPresent()) {
+        if (run.state() != RunState.ended
+                || startable.ends().of(run).flatMap(RunbookEnd::next).isPresent()) {
             return false;
         }
         List<String> answers = jdbc.sql("select choice from decision where root_id = ? and task = 'Task_ApprovePlan'")

@@ -14,17 +14,4 @@ public record RunbookEnds(List<StartableRunbook> runbooks) {
                 .filter(end -> end.id().equals(run.outcome()))
                 .findFirst();
     }
-
-    /** The runbook that makes sense after a run, if people can start it. */
-    public Optional<NextRunbook> next(RunFacts run) {
-        return of(run).flatMap(this::next);
-    }
-
-    private Optional<NextRunbook> next(RunbookEnd end) {
-        return runbooks.stream()
-                .filter(runbook -> end.next().equals(Optional.of(runbook.key())))
-                .map(runbook ->
-                        new NextRunbook(runbook.key(), end.nextName().orElse(runbook.name()), runbook.purpose()))
-                .findFirst();
-    }
 }
