@@ -21,10 +21,10 @@ export function showAnswer(live, { checkNow, planFacts }) {
   setText(byId('word'), answer.word);
   setText(byId('state'), answer.headline);
   showText(byId('todo'), answer.todo);
-  showText(byId('span'), run.ended ? `, ${shortTime(run.started)} to ${shortTime(run.ended)}` : ` at ${shortTime(run.started)}`);
+  setText(byId('span'), ` at ${shortTime(run.started)}`);
   byId('answer').className = `q-answer q-tone-${answer.tone}`;
   document.title = live.tasks.length > 0 ? `(?) ${title}` : title;
-  fillIfChanged(byId('why'), [answer, cluster, plan, run.ended], () => planFacts ?? why(live, checkNow));
+  fillIfChanged(byId('why'), [cluster, plan, run.ended], () => planFacts ?? why(live, checkNow));
   fillIfChanged(byId('cautions'), cluster.cautions, () => cluster.cautions.filter(isOpen)
     .map(({ text }) => element('p', { class: 'q-caution' }, statusSign('warning', true), element('strong', { text }))));
   fillIfChanged(byId('next'), cluster.button, () => (cluster.button ? [mainButton(cluster.button)] : []));
@@ -35,10 +35,13 @@ export function showAnswer(live, { checkNow, planFacts }) {
   showNodes(byId('nodes'), nodes, cluster.leads ? cluster.state : null, ahead);
 }
 
+// An abort is recorded as a decision without a task of the diagram.
+export const isAbort = ({ task, taskName, choice }) => choice === 'abort' && task === taskName;
+
 const isOpen = caution => caution.kind === 'WARNING' && !caution.clearedAt;
 
 // The lines below the headline of an ended run.
-function why({ run, answer, cluster }, checkNow) {
+function why({ run, cluster, decisions }, checkNow) {
   if (!run.ended) {
     return [];
   }
@@ -46,12 +49,14 @@ function why({ run, answer, cluster }, checkNow) {
   const further = leads ? state.problems.slice(1, 1 + MAX_FURTHER_PROBLEMS).map(problem => `${problem.sentence} `) : [];
   const now = state && !leads ? [element('strong', { text: 'Now: ' }), `${state.headline} `] : further;
   const ending = `${run.node ? `${run.node}: ` : ''}${run.ending} at ${shortTime(run.ended)}. `;
-  const isLeftHalfDone = leads && answer.tone === 'bad' && state.problems.length > 0;
+  const isLeftHalfDone = leads && state.problems.length > 0 && decisions.some(isAbort);
   return [
     afterRun && element('p', {}, element('strong', { text: 'Right after it: ' }), afterRun),
     element('p', {}, ...now, stateAge(run, cluster, checkNow)),
-    leads && element('p', { id: 'ending' }, ending, isLeftHalfDone ? element('strong', { text: 'Nothing was rolled back.' }) : null),
-    ...cautions.filter(caution => caution.kind === 'ALL_CLEAR').map(({ text }) => element('p', {}, statusSign('ok'), text)),
+    leads && element('p', { id: 'ending' }, ending,
+      isLeftHalfDone ? element('strong', { text: 'Nothing was rolled back.' }) : null),
+    ...cautions.filter(caution => caution.kind === 'ALL_CLEAR').map(({ text }) =>
+      element('p', {}, statusSign('ok'), text)),
   ].filter(Boolean);
 }
 
@@ -72,13 +77,15 @@ function stateAge(run, { state, checking, heldBy }, checkNow) {
 
 function mainButton(button) {
   return mayStart
-    ? element('button', { type: 'button', class: 'q-button q-button-next', text: `${button.label}\u2026`, onclick: () => start(button) })
+    ? element('button', { type: 'button', class: 'q-button q-button-next', text: `${button.label}\u2026`,
+      onclick: () => start(button) })
     : element('p', {}, 'Ask an operator: ', element('strong', { text: `${button.label}.` }));
 }
 
 function besideButton({ button, others, heldBy }) {
   const other = each => element('p', { class: 'q-small' }, button ? 'Or: ' : null,
-    element('button', { type: 'button', class: 'q-link', text: `${each.label}\u2026`, title: each.purpose, onclick: () => start(each) }));
+    element('button', { type: 'button', class: 'q-link', text: `${each.label}\u2026`, title: each.purpose,
+      onclick: () => start(each) }));
   return [
     button?.purpose && element('p', { class: 'q-small', text: button.purpose }),
     ...(mayStart ? others.map(other) : []),

@@ -11,7 +11,8 @@ const MAX_SINGLE_TICKS = 10;
 
 export class Approval {
 
-  ticks = element('div', { class: 'ask-ticks', role: 'group', 'aria-label': 'Warnings to accept', onchange: () => this.showGuard() });
+  ticks = element('div', { class: 'ask-ticks', role: 'group', 'aria-label': 'Warnings to accept',
+    onchange: () => this.showGuard() });
   hint = element('span', { class: 'ask-guard', role: 'status' });
 
   // rejectAndStart: called with the button of the runbook that shall run instead of this plan
@@ -57,7 +58,8 @@ export class Approval {
       return [lead(button ? `Ask an operator: ${button.label}.` : 'Fix what blocks the plan, then check again.')];
     }
     return [
-      element('button', { type: 'button', class: 'ask-remedy', text: `${button.label}\u2026`, onclick: () => this.rejectAndStart(button) }),
+      element('button', { type: 'button', class: 'ask-remedy', text: `${button.label}\u2026`,
+        onclick: () => this.rejectAndStart(button) }),
       element('p', { class: 'ask-hint', text: 'Rejects this plan first. Afterwards, start this runbook again.' }),
     ];
   }
@@ -65,7 +67,8 @@ export class Approval {
   checkAgain() {
     const again = this.live.plan?.again;
     return again && this.mayRestart() ? element('button', {
-      type: 'button', class: 'plan-link', text: 'Check again', title: 'Rejects this plan, and makes a new one with the same values.',
+      type: 'button', class: 'plan-link', text: 'Check again',
+      title: 'Rejects this plan, and makes a new one with the same values.',
       onclick: () => this.rejectAndStart(again),
     }) : null;
   }
@@ -80,20 +83,23 @@ export class Approval {
   // Stands where the approval would.
   refusal() {
     return element('div', { class: 'ask-choice' }, element('p', {},
-      element('strong', { text: 'No approval while a check blocks the plan.' }), ' It holds the cluster lock until it is rejected.'));
+      element('strong', { text: 'No approval while a check blocks the plan.' }),
+      ' It holds the cluster lock until it is rejected.'));
   }
 
   newTicks() {
     if (this.blocked || !this.question.mayAnswer) {
       return [];
     }
-    const tick = (text, onchange) => element('label', {}, element('input', { type: 'checkbox', onchange }), element('span', { text }));
+    const tick = (text, onchange) => element('label', {}, element('input', { type: 'checkbox', onchange }),
+      element('span', { text }));
     const texts = this.warnings.map(row => `I accept: ${abridged(rowSentence(row))}`);
     if (this.view.cut?.findings) {
       texts.push('I have read the whole plan, and accept the warnings that are not shown here.');
     }
     const tickAll = ({ target }) => this.boxes().forEach(box => { box.checked = target.checked; });
-    return [...texts.map(text => tick(text)), ...(texts.length > MAX_SINGLE_TICKS ? [tick('I accept all of these.', tickAll)] : [])];
+    return [...texts.map(text => tick(text)),
+      ...(texts.length > MAX_SINGLE_TICKS ? [tick('I accept all of these.', tickAll)] : [])];
   }
 
   boxes() {

@@ -45,7 +45,8 @@ export class CommandList {
       details.dataset.signature = signature;
       details.className = `q-command q-${tone(command)} ${command.change ? 'q-change' : 'q-read'}`;
       details.dataset.no = command.no;
-      details.replaceChildren(this.summary(command, earlier.length + 1), this.body(command, details.querySelector('.q-more')),
+      details.replaceChildren(this.summary(command, earlier.length + 1),
+        this.body(command, details.querySelector('.q-more')),
         ...earlier.map(each => this.fill(element('details'), each)));
     }
     return details;
@@ -109,7 +110,8 @@ export class CommandList {
       cell('q-node', command.node),
       cell('q-kind', kindOf(command)),
       element('span', { class: 'q-what' },
-        cell('q-step', inWords(command) + (times > 1 ? `, ${times} times` : '')), ' ', cell('q-line', inOneRow(command.line))),
+        cell('q-step', inWords(command) + (times > 1 ? `, ${times} times` : '')), ' ',
+        cell('q-line', inOneRow(command.line))),
       cell('q-result', this.runEndedAt && !command.outcome ? 'no end known' : result(command)),
       cell('q-took', this.elapsedText(command)));
   }

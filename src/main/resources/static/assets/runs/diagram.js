@@ -252,8 +252,8 @@ export class RunDiagram {
   goToToken(canvas, centreIfVisible) {
     const instance = this.currentInstance();
     const leftOut = leftOutIn(instance.id, this.live).keys();
-    const target = [...instance.active.filter(id => !isWaitingPoint(this.shape(id))), ...instance.active, ...this.stoppedAt(instance),
-      ...leftOut, ...instance.finished.slice(-1)]
+    const atWork = instance.active.filter(id => !isWaitingPoint(this.shape(id)));
+    const target = [...atWork, ...instance.active, ...this.stoppedAt(instance), ...leftOut, ...instance.finished.slice(-1)]
       .map(id => this.shape(id)).find(isFlowNode);
     if (!target) {
       return;

@@ -90,7 +90,8 @@ export class DrainView {
     }
     const wait = WAITS[drain.name];
     setText(this.section.querySelector('h2'), wait?.title ?? 'What is left');
-    setText(this.sentence, `${(wait ? waitSentence(wait, drain) : amountSentence(drain)).replace(/\.$/, '')} (${moment(drain.updated)}).`);
+    const sentence = wait ? waitSentence(wait, drain) : amountSentence(drain);
+    setText(this.sentence, `${sentence.replace(/\.$/, '')} (${moment(drain.updated)}).`);
     this.showRows(Array.isArray(drain.rows) ? drain.rows : [],
       drain.sentence ? OF_CHECK : (wait ?? DRAINS[drain.name] ?? OTHER).columns);
     const hasPlot = !wait && drain.samples.length > 1;

@@ -16,10 +16,13 @@ const MAX_REASONS = 2;
 
 const KINDS = { change: 'Change', check: 'Check', wait: 'Wait', read: 'Read-only' };
 const MARKS = { added: 'Added', changed: 'Changed', removed: 'Removed' };
+const PLURALS = { warning: 'warnings', note: 'notes' };
 const SEVERITY_CLASSES = { blocks: 'plan-blocks', 'needs consent': 'plan-consent' };
 
 const quiet = text => element('span', { class: 'plan-quiet', text });
 const small = text => element('span', { class: 'plan-small', text });
+const acrossRow = text => element('div', { class: 'plan-both plan-quiet', text });
+const checkedAgo = (time, separator) => element('span', { class: 'plan-small' }, `${separator}checked `, age(time));
 const countOf = (rows, test) => rows.filter(test).length;
 const markOf = step => step.drawn?.mark;
 
@@ -43,7 +46,8 @@ export function planFacts(view, live) {
 }
 
 export function planOrigin(view, { run }) {
-  return element('p', { class: 'plan-small' }, `${capitalized(view.title)}, requested by ${view.startedBy} at ${shortTime(run.started)}.`,
+  return element('p', { class: 'plan-small' },
+    `${capitalized(view.title)}, requested by ${view.startedBy} at ${shortTime(run.started)}.`,
     ' Reason: ', element('span', { class: 'q-reason', text: view.reason }));
 }
 
@@ -90,7 +94,8 @@ export function planLists(view, live, { wholeUrl = null, again = null } = {}) {
 export const planNodes = (view, live) => new PlanLists(view, live, null).nodes();
 
 export function planFingerprint(view) {
-  return element('p', { class: 'plan-small plan-fingerprint' }, 'Fingerprint of the plan: ', element('code', { text: view.hash }));
+  return element('p', { class: 'plan-small plan-fingerprint' }, 'Fingerprint of the plan: ',
+    element('code', { text: view.hash }));
 }
 
 export function planWithHeading(view, live, wholeUrl, headingTag) {
@@ -115,7 +120,8 @@ class PlanLists {
       element('strong', { text: `Only the first ${this.view[list].length} of ${total} are shown.` }),
       ' An approval covers all of them. ', this.linkToWhole('Open the whole plan.'));
     return element('section', { class: `plan-${list}` },
-      element('div', { class: 'plan-head' }, element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary)), control),
+      element('div', { class: 'plan-head' },
+        element('h3', {}, `${title} `, element('span', { class: 'plan-quiet' }, ...summary)), control),
       cutNotice ?? null, content);
   }
 
@@ -135,7 +141,8 @@ class PlanLists {
       return null;
     }
     const table = element('table', {},
-      element('thead', {}, element('tr', {}, ...Object.values(columns).map(text => element('th', { scope: 'col', text })))),
+      element('thead', {}, element('tr', {},
+        ...Object.values(columns).map(text => element('th', { scope: 'col', text })))),
       element('tbody', {}, ...rows.map(row =>
         element('tr', {}, ...Object.keys(columns).map(key => element('td', { text: row[key] ?? '' }))))));
     const isLong = list !== 'changes' && rows.length > MAX_UNFOLDED_ROWS;
@@ -148,13 +155,13 @@ class PlanLists {
     const counts = Object.keys(STATUS_WORDS)
       .map(status => [countOf([...problems, ...passed], row => row.status === status), status])
       .filter(([count]) => count > 0)
-      .map(([count, status]) => counted(count, status, status === 'warning' || status === 'note' ? `${status}s` : status));
+      .map(([count, status]) => counted(count, status, PLURALS[status] ?? status));
     const madeAt = this.live.plan?.madeAt;
-    const checked = madeAt && element('span', { class: 'plan-small' }, counts.length > 0 ? ' \u00b7 checked ' : 'checked ', age(madeAt));
+    const checked = madeAt && checkedAgo(madeAt, counts.length > 0 ? ' \u00b7 ' : '');
     const isQuiet = passed.length === 0 && problems.every(row => row.status === 'note');
     const rows = [...problems.map((row, index) => this.problem(row, problems.slice(0, index))),
       passed.length > 0 ? this.passed(passed) : null,
-      isQuiet ? checkRow({ status: 'ok' }, element('div', { class: 'plan-both plan-quiet', text: 'Nothing stands in the way.' })) : null];
+      isQuiet ? checkRow({ status: 'ok' }, acrossRow('Nothing stands in the way.')) : null];
     return this.section('findings', 'Pre-flight checks', [counts.join(', '), checked], element('ul', {}, ...rows), again);
   }
 
@@ -202,7 +209,7 @@ class PlanLists {
       element('p', {}, element('strong', { text: row.name }), ` ${rowSentence(row)}`),
       element('pre', { text: [...new Set(row.results.map(result => result.command))].join('\n') })]);
     return checkRow({ status: 'ok' },
-      element('div', { class: 'plan-both plan-quiet', text: [...new Set(rows.map(row => row.name))].join(', ') }),
+      acrossRow([...new Set(rows.map(row => row.name))].join(', ')),
       this.more(`Show ${rows.length}`, lines));
   }
 
@@ -212,7 +219,7 @@ class PlanLists {
       return null;
     }
     loadStyle('runs/answer.css');
-    const summary = state ? [state.headline, element('span', { class: 'plan-small' }, ' \u00b7 checked ', age(state.checkedAt))] : [];
+    const summary = state ? [state.headline, checkedAgo(state.checkedAt, ' \u00b7 ')] : [];
     return this.section('nodes', 'Nodes', summary, nodeCells(nodes, state));
   }
 
@@ -227,8 +234,10 @@ class PlanLists {
     const summary = `${cut?.steps ? 'shown here: ' : ''}${counted(count, 'step', 'steps')}, in this order`;
     const list = items => element('ol', {}, ...items.map(step => this.step(step)));
     const content = element('div', {}, rows.length > 0 ? list(rows) : null, past.length === 0 ? null
-      : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`, list(past)));
-    return this.section('steps', 'Plan', [summary], content, steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
+      : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`,
+        list(past)));
+    return this.section('steps', 'Plan', [summary], content,
+      steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
   }
 
   step(step) {
@@ -276,7 +285,8 @@ function output({ command, subject, output: text }) {
 function joinedByNode(steps) {
   const rows = new Map();
   steps.forEach((step, index) => {
-    const key = step.drawn || step.order === undefined ? index : JSON.stringify([step.order, step.kind, step.what, step.role]);
+    const key = step.drawn || step.order === undefined
+      ? index : JSON.stringify([step.order, step.kind, step.what, step.role]);
     const row = rows.get(key) ?? { ...step, nodes: [] };
     row.nodes.push(step.node);
     rows.set(key, row);

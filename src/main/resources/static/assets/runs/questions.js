@@ -153,10 +153,12 @@ class Question {
     setText(this.title, plan ? this.approval.headline() : question.title);
     this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
-    this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan], () => (plan ? this.showPlan() : this.showParts()));
+    this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],
+      () => (plan ? this.showPlan() : this.showParts()));
     this.rebuildIfChanged('choices', [choices, fields, mayAnswer], () => this.showChoices());
     if (plan) {
-      this.rebuildIfChanged('nodes', [live.nodes.map(node => node.presence), live.cluster], () => this.showCluster());
+      this.rebuildIfChanged('nodes', [live.nodes.map(node => node.presence), live.cluster, live.plan],
+        () => this.showCluster());
     }
   }
 
@@ -196,7 +198,8 @@ class Question {
     const ofForm = repeatedByForm || parts.length === 0 ? [] : [element('div', { class: 'ask-of-form' },
       element('h3', { text: 'From the runbook\u2019s form. You approve the plan above, not this.' }),
       ...parts.map(formPart))];
-    const lists = planLists(view, this.questions.live, { wholeUrl: urlOf(whole.slice(1)), again: this.approval.checkAgain() });
+    const lists = planLists(view, this.questions.live,
+      { wholeUrl: urlOf(whole.slice(1)), again: this.approval.checkAgain() });
     this.parts.replaceChildren(lists, ...ofForm);
     this.host.classList.add('ask-plan');
     this.host.classList.toggle('ask-blocked', this.approval.blocked);
@@ -222,11 +225,14 @@ class Question {
   showChoices() {
     this.closeForm();
     this.choices.replaceChildren(...this.question.choices.map((choice, index) =>
-      (this.approval?.blocked && choice.value === 'approve' ? this.approval.refusal() : this.renderChoice(choice, index))));
+      (this.approval?.blocked && choice.value === 'approve'
+        ? this.approval.refusal()
+        : this.renderChoice(choice, index))));
   }
 
   renderChoice(choice, index) {
-    const cost = element('p', { id: `${this.id}-${index}`, text: choice.whyNot || (this.approval?.cost(choice) ?? choice.cost) });
+    const cost = element('p', { id: `${this.id}-${index}`,
+      text: choice.whyNot || (this.approval?.cost(choice) ?? choice.cost) });
     const refusal = element('p', { class: 'ask-refused', role: 'alert', hidden: true });
     const newButton = () => element('button', {
       type: 'button', class: choiceClass(choice, this.question.choices), 'aria-describedby': cost.id,

@@ -1,6 +1,6 @@
 // Keeps the page of a run up to date. The same script shows the record of a run, which needs no server.
 
-import { showAnswer } from './answer.js';
+import { isAbort, showAnswer } from './answer.js';
 import { CommandList } from './commands.js';
 import { RunDiagram } from './diagram.js';
 import { DrainView } from './drain.js';
@@ -200,12 +200,12 @@ function addressee({ assignee, groups }) {
 function showDecisions({ decisions, decisionCount }) {
   show(byId('decisions-section'), decisions.length > 0);
   setText(byId('decision-count'), truncationNote(decisions, decisionCount));
-  const isAbort = ({ task, taskName, choice }) => choice === 'abort' && task === taskName;
+  const answered = ({ label, taskName }) => ['chose ', element('strong', { text: label }), ` at ${taskName}`];
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
     element('time', { class: 'q-small', datetime: decision.at, title: moment(decision.at), text: shortTime(decision.at) }),
     element('strong', { text: decision.person }),
     element('p', {},
-      ...(isAbort(decision) ? ['aborted the run'] : ['chose ', element('strong', { text: decision.label }), ` at ${decision.taskName}`]),
+      ...(isAbort(decision) ? ['aborted the run'] : answered(decision)),
       decision.comment ? `: \u201c${decision.comment}\u201d` : '.'),
     isAbort(decision) ? null : lazyDetails('What was shown', source,
       async () => renderValue(await source.shownValues(decision.no)), { atOnce: true })));

@@ -83,7 +83,8 @@ export class Steps {
 // One row for the steps of the main line that a run did not get to.
 function notRun(unreached, reached, mainLine, answer) {
   const interrupted = mainLine.findLast(step => reached.get(step.id)?.state === 'cancelled');
-  const names = interrupted && answer.tone === 'bad' ? unreached.filter(step => step.x > interrupted.x).map(step => step.name) : [];
+  const names = interrupted && answer.tone === 'bad'
+    ? unreached.filter(step => step.x > interrupted.x).map(step => step.name) : [];
   return names.length > 0 ? [{ id: '', name: names.join(', '), instead: 'not run' }] : [];
 }
 
