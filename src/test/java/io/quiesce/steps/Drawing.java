@@ -55,7 +55,8 @@ public final class Drawing {
     public Drawing call(String phase, String... inputs) {
         String mapping = "<c:in businessKey='#{execution.processBusinessKey}'/>"
                 + "<c:in source='drainLimit' target='drainLimit'/>"
-                + pairs("<c:in target='%s' sourceExpression='%s'/>", inputs);
+                + pairs("<c:in target='%s' sourceExpression='%s'/>", inputs)
+                        .replace("<c:in target='keepAs' sourceExpression=", "<c:out source='keptAnswer' target=");
         node(
                 "callActivity",
                 "calledElement='%s' c:calledElementBinding='deployment'".formatted(phase),

@@ -167,7 +167,13 @@ public final class ScriptFiles {
         if (file.text().indexOf('\0') >= 0) {
             throw new UnusableScript(subject + " is no text: it has a zero byte.", "Save it as UTF-8.");
         }
-        return new ScriptText(file.text());
+        ScriptText text = new ScriptText(file.text());
+        // interpreters disagree on whether it ends a comment, so the approver could not tell what runs
+        if (text.text().indexOf('\r') >= 0) {
+            throw new UnusableScript(
+                    subject + " has a carriage return inside a line.", "Remove it, or write it as an escape such as \\r.");
+        }
+        return text;
     }
 
     private static void checkLimits(String name, Collection<String> texts) {

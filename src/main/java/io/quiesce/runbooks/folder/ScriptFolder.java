@@ -21,10 +21,12 @@ final class ScriptFolder {
     /** Also ends a loop of symbolic links. */
     private static final int MAX_DEPTH = 8;
 
+    private final Path parent;
     private final SizeCheck total;
     private final Map<String, FolderFileContent> contents = new TreeMap<>();
 
-    private ScriptFolder(SizeCheck total) {
+    private ScriptFolder(Path parent, SizeCheck total) {
+        this.parent = parent;
         this.total = total;
     }
 
@@ -34,7 +36,7 @@ final class ScriptFolder {
      * @throws IOException if a folder cannot be read, or the files exceed the total
      */
     static Map<String, FolderFileContent> in(Path parent, SizeCheck total) throws IOException {
-        ScriptFolder scripts = new ScriptFolder(total);
+        ScriptFolder scripts = new ScriptFolder(parent, total);
         Path folder = parent.resolve(ScriptNames.FOLDER);
         try {
             if (Files.isDirectory(folder)) {
@@ -69,6 +71,9 @@ final class ScriptFolder {
         try {
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 contents.put(name, new Unusable(FolderFiles.NO_ORDINARY_FILE, ""));
+            } else if (!file.toRealPath().startsWith(parent.toRealPath())) {
+                // a plan would show the text of any file that Quiesce can read, such as its SSH key
+                contents.put(name, new Unusable("A link leads out of the folder. Put a copy of the file there.", ""));
             } else if (Files.size(file) > Limit.SCRIPT_BYTES.max()) {
                 String why =
                         "It exceeds the limit of %s. %s".formatted(Limit.SCRIPT_BYTES.text(), LimitExceeded.REMEDY);

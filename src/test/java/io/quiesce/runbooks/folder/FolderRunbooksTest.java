@@ -137,6 +137,7 @@ class FolderRunbooksTest {
     void ofAWholeCopyAreThoseThatAreShipped() {
         DIAGRAMS.forEach((name, text) -> put("processes/" + name, text));
         FORMS.forEach((name, text) -> put("forms/" + name, text));
+        Shipped.SCRIPTS.forEach((name, text) -> put("processes/" + name, text));
 
         assertThat(found().runbooks()).extracting(FolderRunbook::runbook).isEqualTo(Shipped.RUNBOOKS);
         assertThat(found().runbooks()).allSatisfy(one -> assertThat(one.files())

@@ -33,6 +33,8 @@ class CommandTurnsTest {
     private static final NotStarted SILENT = new NotStarted(Reason.UNREACHABLE, "no route");
     private static final Exited DONE = new Exited(0, Output.EMPTY, Output.EMPTY);
     private static final Exited NO = new Exited(1, Output.EMPTY, Output.EMPTY);
+    private static final Exited NOT_HERE = new Exited(69, Output.EMPTY, Output.EMPTY);
+    private static final String SCRIPT = "scripts/go.sh";
 
     private final CommandsInMemory commands = new CommandsInMemory();
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
@@ -62,6 +64,58 @@ class CommandTurnsTest {
 
     private static String skipping(Round round) {
         return round.failure().map(Failure::whatSkipMeans).orElse("");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no", "yes"})
+    void aScriptThatDeclinesPassesToTheNextNodeWhichIsAskedFirstFromThenOn(String acts) {
+        commands.scripts.put(SCRIPT, "true");
+        nodes.when(SCRIPT).prints("").when("n1", SCRIPT).answers(NOT_HERE);
+        String[] inputs = {"command", SCRIPT, "acts", acts, "atOnce", "any"};
+
+        assertThat(last(inputs).answers()).containsOnlyKeys("n2");
+        work = "later";
+        assertThat(last(inputs).answers()).containsOnlyKeys("n2");
+
+        assertThat(nodes.asked()).extracting(asked -> asked.target().node()).containsExactly("n1", "n2", "n2");
+    }
+
+    @Test
+    void aChangeThatDeclinesAfterItsConnectionBrokePassesOnToo() {
+        commands.scripts.put(SCRIPT, "true");
+        nodes.when(SCRIPT).prints("").when("n1", SCRIPT).answers(LOST, NOT_HERE);
+        String[] inputs = {"command", SCRIPT, "acts", "yes", "atOnce", "any"};
+
+        next(inputs);
+        assertThat(nodes.lines("n2")).isEmpty();
+
+        assertThat(last(inputs).answers()).containsOnlyKeys("n2");
+    }
+
+    @Test
+    void aScriptThatDeclinesEverywhereFails() {
+        commands.scripts.put(SCRIPT, "true");
+        nodes.when(SCRIPT).answers(NOT_HERE);
+
+        assertThat(last("command", SCRIPT, "acts", "yes", "atOnce", "any").failure())
+                .hasValueSatisfying(failure -> assertThat(failure.objects()).contains("n1", "n2"));
+    }
+
+    @Test
+    void thePlainCommandOfAReleasedDiagramCannotDecline() {
+        nodes.when(SCRIPT).answers(NOT_HERE);
+
+        assertThat(last("command", SCRIPT, "acts", "yes", "atOnce", "any").failure()).isPresent();
+        assertThat(nodes.asked()).singleElement().satisfies(asked -> assertThat(asked.command().script()).isEmpty());
+    }
+
+    @Test
+    void aCheckThatDeclinesIsAskedOfTheNextNode() {
+        commands.scripts.put(SCRIPT, "true");
+        nodes.when("go").prints("").when(SCRIPT).prints("").when("n1", SCRIPT).answers(NOT_HERE);
+
+        assertThat(last("nodes", "n1", "acts", "yes", "before", SCRIPT, "askOn", "all").failure()).isEmpty();
+        assertThat(nodes.lines("n1")).containsExactly(SCRIPT, "go");
     }
 
     @Test

@@ -1,11 +1,14 @@
 package io.quiesce.steps.plan;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.plan.PlanFixtures.TEST_OVS;
 import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.runbooks.rules.model.Placement;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepContext;
@@ -36,9 +39,11 @@ class AnyPlanTest {
     private Map<String, List<String>> values = Map.of("pool", List.of("a"));
 
     private String planHash = "";
+    private String stop = "stop {{pool}} {{osds}}";
+    private ScriptFiles scripts = ScriptFiles.NONE;
 
     private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
-            List.of(command("Ask", "count", "no", "osds"), command("Stop", "stop {{pool}} {{osds}}", "yes", ""))
+            List.of(command("Ask", "count", "no", "osds"), command("Stop", stop, "yes", ""))
                     .stream()
                     .map(given)
                     .toList(),
@@ -48,8 +53,8 @@ class AnyPlanTest {
             new ApprovedPlan(kept.leases(), plans, PlanFixtures.engineWith(() -> this.planHash), drawn);
     private final AnyPlan any = new AnyPlan(plans, approved, drawn, Map.of("look", LOOK));
 
-    private static DrawnAct command(String name, String line, String acts, String keepAs) {
-        return PlanFixtures.act(name, "runCommand", inputs(line, acts, keepAs));
+    private DrawnAct command(String name, String line, String acts, String keepAs) {
+        return PlanFixtures.act(name, "runCommand", inputs(line, acts, keepAs), Placement.ALWAYS, scripts);
     }
 
     private static Map<String, String> inputs(String line, String acts, String keepAs) {
@@ -100,6 +105,22 @@ class AnyPlanTest {
         assertThatRefusal(() -> require("Task_Stop", "stop {{pool}} {{osds}}"))
                 .hasReason(NOT_IN_PLAN)
                 .mentions("stop 'b'");
+    }
+
+    @Test
+    void theFingerprintAndTheApprovalCoverAFileThatAScriptUses() {
+        stop = "scripts/stop.sh";
+        scripts = ScriptFiles.of(Map.of("stop.sh", "# uses: lib.sh", "lib.sh", "one"));
+        plan();
+        plans.approve(RUN, "olga");
+        String approvedHash = planHash;
+        require("Task_Stop", stop);
+
+        scripts = ScriptFiles.of(Map.of("stop.sh", "# uses: lib.sh", "lib.sh", "two"));
+
+        assertThatRefusal(() -> require("Task_Stop", stop)).hasReason(NOT_IN_PLAN);
+        plan();
+        assertThat(planHash).isNotEqualTo(approvedHash);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quiesce.steps.plan;
 
 import static org.awaitility.Awaitility.await;
 
+import java.util.HashMap;
 import io.quiesce.Runs;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.ScriptedCommandRunner;
@@ -39,6 +40,10 @@ public final class DrawnRuns implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
 
     public final ScriptedCommandRunner nodes;
+
+    /** Further files for the next deployment, by name. */
+    public final Map<String, String> files = new HashMap<>();
+
     private final ProcessEngine engine;
     private final Leases leases;
     private final Plans plans;
@@ -64,6 +69,7 @@ public final class DrawnRuns implements AutoCloseable {
         List.of("run-command.bpmn", "wait-until.bpmn").stream()
                 .filter(file -> runbook.text().contains("'" + file.replace(".bpmn", "'")) || phases.length > 0)
                 .forEach(file -> deployment.addString(file, shipped(file)));
+        files.forEach(deployment::addString);
         deployment.deploy();
         told.tellDelegate(SCRIPT, execution -> {
             leases.of(CLUSTER).map(Lease::runId).ifPresent(leases::release);
