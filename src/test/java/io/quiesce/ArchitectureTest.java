@@ -197,8 +197,8 @@ class ArchitectureTest {
                         .flatMap(constructor -> constructor.getCallsOfSelf().stream())
                         .map(call -> call.getOriginOwner().getSimpleName())
                         .distinct())
-                .as("who gives a command an input without a word")
-                .containsExactly("Command");
+                .as("who gives a command an input without a word; a script's files are in the record")
+                .containsExactlyInAnyOrder("Command", "ScriptDelivery");
     }
 
     @Test

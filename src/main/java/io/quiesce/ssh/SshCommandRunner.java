@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.command.ScriptDelivery;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;

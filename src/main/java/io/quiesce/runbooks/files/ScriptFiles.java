@@ -111,7 +111,7 @@ public final class ScriptFiles {
         if (script.interpreter().isEmpty()) {
             throw new UnusableScript(
                     "The #! line of '%s' names no program.".formatted(name),
-                    "Write a line such as #!/bin/sh or #!/usr/bin/env python3.");
+                    "Name the interpreter there, or remove the line to use sh.");
         }
         Map<String, String> texts = new LinkedHashMap<>(Map.of(name, script.text()));
         Deque<String> open = new ArrayDeque<>(List.of(name));

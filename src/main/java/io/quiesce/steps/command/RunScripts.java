@@ -1,5 +1,6 @@
 package io.quiesce.steps.command;
 
+import org.jspecify.annotations.Nullable;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.springframework.util.function.SingletonSupplier;
 
 /** Sends the commands of a diagram in one round of a step, whether they name a script or not. Thread-safe. */
 public final class RunScripts {
@@ -31,13 +31,16 @@ public final class RunScripts {
 
     private final StepContext context;
     private final ScriptFiles scripts;
-    private final SingletonSupplier<Map<String, String>> environment;
+    private final Supplier<Map<String, String>> environment;
     private final RunValues values;
+
+    /** Read from the database when the first script needs it. */
+    private @Nullable Map<String, String> shared;
 
     RunScripts(StepContext context, ScriptFiles scripts, Supplier<Map<String, String>> environment, RunValues values) {
         this.context = context;
         this.scripts = scripts;
-        this.environment = SingletonSupplier.of(environment);
+        this.environment = environment;
         this.values = values;
     }
 
@@ -87,8 +90,11 @@ public final class RunScripts {
         return result instanceof NotStarted unsent && unsent.reason() == Reason.NOT_HERE;
     }
 
-    private ScriptCall call(Script script, Target target) {
-        Map<String, String> variables = new HashMap<>(environment.obtain());
+    private synchronized ScriptCall call(Script script, Target target) {
+        if (shared == null) {
+            shared = environment.get();
+        }
+        Map<String, String> variables = new HashMap<>(shared);
         variables.put(ScriptEnvironment.NODE, target.node());
         return new ScriptCall(script, variables);
     }

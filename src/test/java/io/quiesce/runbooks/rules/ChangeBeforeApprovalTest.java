@@ -39,6 +39,17 @@ class ChangeBeforeApprovalTest {
     }
 
     @Test
+    void onlyACallThatSaysSoIsReadOnly() {
+        String ask = call("Ask", "run-command", in("nodes", "all") + in("command", "uptime") + in("acts", "no"));
+        String stop = call("Stop", "run-command", in("nodes", "all") + in("command", STOP) + in("acts", "yes"));
+        String rest = Xml.handler("Abandoned", "<escalationEventDefinition/>") + PLAN;
+
+        assertThat(unapproved(ask + rest + flows("Lease", "Ask", "Survey"))).isEmpty();
+        assertThat(unapproved(ask + stop + rest + flows("Lease", "Ask", "Stop", "Survey")))
+                .containsExactly("Task_ActByCommand");
+    }
+
+    @Test
     void aCommandMayBeAChangeIfAnExpressionSaysWhether() {
         String stop = step("Stop", "runCommand", "nodes", "all", "command", "ledger-ctl off", "acts", "${reason}");
 

@@ -2,6 +2,8 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.ScriptDelivery;
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
@@ -32,15 +34,17 @@ class EditingIT extends DrawnScenarioIT {
     @Test
     void aDatabaseGoesDownInOrderAndComesBackByCopiedRunbooks() throws IOException {
         Map<String, String> copy = story.table("2.", "property");
-        List<List<String>> steps = story.rows("3.", "ID");
-        List<List<String>> fields = new ArrayList<>(story.rows("3.", "step"));
-        BpmnModelInstance drawn = drawn("hosts-shutdown", copy, "Call_Applications", steps, fields);
-        assertThat(deployed(copy.get("ID"), drawn, 400).path("message").asText())
-                .contains(story.answer());
+        List<List<String>> steps = story.rows("5.", "ID");
+        List<List<String>> fields = new ArrayList<>(story.rows("5.", "step"));
+        JsonNode refusal = deployed(copy.get("ID"), shutdown(copy, steps, fields), story.scripts(), 400);
+        assertThat(refusal.path("message").asText()).contains(story.answer());
 
-        fields.addAll(story.rows("4.", "step"));
-        deployed(copy.get("ID"), drawn("hosts-shutdown", copy, "Call_Applications", steps, fields), 200);
+        fields.addAll(story.rows("6.", "step"));
+        deployed(copy.get("ID"), shutdown(copy, steps, fields), story.scripts(), 200);
         Run down = start(copy.get("ID"), START);
+        JsonNode check = down.shown("Task_ApprovePlan", "planView").at("/checks/0");
+        assertThat(check.path("name").asText()).isEqualTo(story.rows("4.", "ID").get(0).get(1));
+        assertThat(check.path("status").asText()).as(check.toString()).isEqualTo("ok");
         down.approve();
 
         assertThat(down.end()).as(String.join("\n", notes(down))).isEqualTo("End_HostsAreOff");
@@ -51,16 +55,22 @@ class EditingIT extends DrawnScenarioIT {
                 .containsSubsequence("db-1 ledger", "db-2 postgresql@15-main", "db-1 postgresql@15-main");
         assertRecord(down, copy, steps, fields);
 
-        copy = story.table("6.", "property");
-        steps = story.rows("6.", "ID");
-        fields = story.rows("6.", "step");
-        deployed(copy.get("ID"), drawn("hosts-restart", copy, "Call_Hosts", steps, fields), 200);
+        copy = story.table("8.", "property");
+        steps = story.rows("8.", "ID");
+        fields = story.rows("8.", "step");
+        deployed(copy.get("ID"), drawn("hosts-restart", copy, "Call_Hosts", steps, fields), story.scripts(), 200);
         Run up = start(copy.get("ID"), START);
         up.approve();
 
         assertThat(up.end()).as(String.join("\n", notes(up))).isEqualTo("End_HostsAreBack");
         assertThat(hosts.off()).isEmpty();
         assertRecord(up, copy, steps, fields);
+        assertThat(byHand("db-1", "ls .quiesce")).doesNotContain(ScriptDelivery.FOLDER_MARK);
+    }
+
+    private BpmnModelInstance shutdown(Map<String, String> copy, List<List<String>> steps, List<List<String>> fields) {
+        BpmnModelInstance diagram = drawn("hosts-shutdown", copy, "Call_Applications", steps, fields);
+        return insert(diagram, "Task_SurveyHosts", story.rows("4.", "ID"), story.rows("4.", "step"));
     }
 
     /** The page of the run shows each drawn step by its name, with its command. */
@@ -117,6 +127,14 @@ class EditingIT extends DrawnScenarioIT {
             Matcher answer = Pattern.compile("(?s)```text\n(.*?)\n```").matcher(text);
             assertThat(answer.find()).isTrue();
             return answer.group(1);
+        }
+
+        /** Returns each code block that follows the name of a script, as an editor on Windows saves it. */
+        Map<String, String> scripts() {
+            return Pattern.compile("(?s)`(scripts/[^`]+)`[^`]*```sh\n(.*?)\n```")
+                    .matcher(text)
+                    .results()
+                    .collect(Collectors.toMap(block -> block.group(1), block -> "\uFEFF" + block.group(2).replace("\n", "\r\n")));
         }
 
         private List<String> section(String number) {

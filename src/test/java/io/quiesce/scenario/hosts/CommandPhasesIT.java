@@ -25,8 +25,10 @@ class CommandPhasesIT extends DrawnScenarioIT {
         List<List<String>> fields = List.of(
                 List.of("Call_Backup", "Nodes", "all"),
                 List.of("Call_Backup", "Command", BACKUP),
+                List.of("Call_Backup", "Does it change something?", "yes"),
                 List.of("Call_Backup", "Timeout", "PT2S"),
                 List.of("Call_Stop", "Nodes", "primary"),
+                List.of("Call_Stop", "Does it change something?", "yes"),
                 List.of("Call_Stop", "Command", "exit 3"));
         Map<String, String> copy = Map.of("ID", "hosts-backup", "Name", "Back up");
         deployed("hosts-backup", drawn("hosts-shutdown", copy, "Call_Applications", steps, fields), 200);

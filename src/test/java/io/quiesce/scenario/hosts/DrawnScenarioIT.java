@@ -2,6 +2,7 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.runbooks.folder.WholeRunbook;
@@ -62,9 +63,16 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
                 Bpmn.readModelFromFile(Path.of("processes", original + ".bpmn").toFile());
         diagram.<Process>getModelElementById(original).setName(copy.get("Name"));
         diagram.getModelElementById(original).setAttributeValue("id", copy.get("ID"));
+        return insert(diagram, behind, steps, fields);
+    }
+
+    /** Draws the steps on the flow that leaves an element. An id that begins with {@code Task} makes a service task. */
+    public static BpmnModelInstance insert(
+            BpmnModelInstance diagram, String behind, List<List<String>> steps, List<List<String>> fields) {
         FlowNode before = diagram.getModelElementById(behind);
         for (List<String> step : steps) {
-            CallActivity call = diagram.newInstance(CallActivity.class);
+            FlowNode call = step.get(0).startsWith("Task")
+ ? diagram.newInstance(ServiceTask.class) : diagram.newInstance(CallActivity.class);
             call.setId(step.get(0));
             call.setName(step.get(1));
             before.getParentElement().addChildElement(call);
@@ -98,10 +106,21 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
 
     /** Deploys the files that the watched folder would, and returns the engine's response. */
     public JsonNode deployed(String id, BpmnModelInstance diagram, int status) throws IOException {
+        return deployed(id, diagram, Map.of(), status);
+    }
+
+    /** @param scripts the texts by their names; the upload drops the folders, as the Modeler does */
+    public JsonNode deployed(String id, BpmnModelInstance diagram, Map<String, String> scripts, int status) throws IOException {
         // keeps a copy, which can be tried on real hosts through a watched folder
         Files.createDirectories(DRAWN);
         Files.writeString(DRAWN.resolve(id + ".bpmn"), Bpmn.convertToString(diagram));
-        Map<String, String> files = WholeRunbook.of(id, Bpmn.convertToString(diagram));
+        Map<String, String> files = new TreeMap<>(WholeRunbook.of(id, Bpmn.convertToString(diagram)));
+        for (Map.Entry<String, String> script : scripts.entrySet()) {
+            Path copy = DRAWN.resolve(script.getKey());
+            Files.createDirectories(copy.getParent());
+            Files.writeString(copy, script.getValue());
+            files.put(copy.getFileName().toString(), script.getValue());
+        }
         StringBuilder body = new StringBuilder();
         part(body, "name=\"deployment-name\"", id);
         part(body, "name=\"deployment-source\"", "Camunda Modeler");

@@ -71,11 +71,10 @@ class CommandTurnsTest {
     void aScriptThatDeclinesPassesToTheNextNodeWhichIsAskedFirstFromThenOn(String acts) {
         commands.scripts.put(SCRIPT, "true");
         nodes.when(SCRIPT).prints("").when("n1", SCRIPT).answers(NOT_HERE);
-        String[] inputs = {"command", SCRIPT, "acts", acts, "atOnce", "any"};
 
-        assertThat(last(inputs).answers()).containsOnlyKeys("n2");
+        assertThat(last("command", SCRIPT, "acts", acts, "atOnce", "any").answers()).containsOnlyKeys("n2");
         work = "later";
-        assertThat(last(inputs).answers()).containsOnlyKeys("n2");
+        assertThat(last("command", SCRIPT, "atOnce", "any").answers()).containsOnlyKeys("n2");
 
         assertThat(nodes.asked()).extracting(asked -> asked.target().node()).containsExactly("n1", "n2", "n2");
     }

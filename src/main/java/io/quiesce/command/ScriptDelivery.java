@@ -1,29 +1,23 @@
-package io.quiesce.ssh;
+package io.quiesce.command;
 
 import io.quiesce.basics.Sha256;
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandLine;
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptCall;
-import io.quiesce.command.ScriptNames;
-import io.quiesce.command.Target;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Turns a command with a script into a plain command. Pure.
+ * Turns a command with a script into a plain command, for a runner with a shell behind it. Pure.
  *
  * <p>Files and environment travel on standard input, which sudo passes on and which has no size limit. The node writes
  * the files to a folder in {@code .quiesce}. The interpreter reads them there, so they need no right to execute.
  *
- * <p>The shell removes the folder when it exits. If the shell is killed, {@link Scripts#stop} removes it. After a power
+ * <p>The shell removes the folder when it exits. If the shell is killed, the runner that kills it removes it. After a power
  * cut, the next script on that node does.
  */
-final class ScriptDelivery {
+public final class ScriptDelivery {
 
     /** Follows the command's id in the name of the folder. */
-    static final String FOLDER_MARK = ".script-";
+    public static final String FOLDER_MARK = ".script-";
 
     // 126 is no answer of the script. The variable is set only if the whole input has arrived.
     private static final String RECEIVE = "quiesce_script=; eval \"$(cat)\"; [ -n \"$quiesce_script\" ] || exit 126; ";
@@ -40,7 +34,7 @@ final class ScriptDelivery {
     private ScriptDelivery() {}
 
     /** Returns a command without a script as it is. */
-    static Command plain(Target target, Command command) {
+    public static Command plain(Target target, Command command) {
         return command.script()
                 .map(call -> new Command(
                         command.id(),
