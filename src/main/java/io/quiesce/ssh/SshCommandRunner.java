@@ -1,12 +1,12 @@
 package io.quiesce.ssh;
 
-import io.quiesce.command.ScriptDelivery;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandRunner;
+import io.quiesce.command.ScriptDelivery;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;

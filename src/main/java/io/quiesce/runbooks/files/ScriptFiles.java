@@ -171,7 +171,8 @@ public final class ScriptFiles {
         // interpreters disagree on whether it ends a comment, so the approver could not tell what runs
         if (text.text().indexOf('\r') >= 0) {
             throw new UnusableScript(
-                    subject + " has a carriage return inside a line.", "Remove it, or write it as an escape such as \\r.");
+                    subject + " has a carriage return inside a line.",
+                    "Remove it, or write it as an escape such as \\r.");
         }
         return text;
     }

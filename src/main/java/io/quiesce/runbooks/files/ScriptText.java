@@ -12,7 +12,7 @@ record ScriptText(String text) {
     private static final int MAX_SENTENCE = 200;
 
     private static final Pattern COMMENT = Pattern.compile("\\s*(?:#++|//++|\"{3}|'{3})(.*?)(?:\"{3}|'{3})?\\s*");
-    private static final Pattern USES = Pattern.compile("(?m)^(?:#|//)[ \\t]*uses:(.*)");
+    private static final Pattern USES = Pattern.compile("(?m)^(?:#|//)\\h*uses:(.*)");
 
     /** Comments that are meant for programs, or that have no words. */
     private static final Pattern NO_SENTENCE = Pattern.compile(
@@ -30,7 +30,7 @@ record ScriptText(String text) {
         String sentence = text.lines()
                 .skip(firstLine().isPresent() ? 1 : 0)
                 .filter(line -> !line.isBlank())
-                .map(line -> COMMENT.matcher(line.strip()))
+                .map(line -> COMMENT.matcher(line.replaceAll("\\h", " ").strip()))
                 .takeWhile(Matcher::matches)
                 .map(comment -> comment.group(1).strip())
                 .filter(comment -> !NO_SENTENCE.matcher(comment).matches())
@@ -67,6 +67,6 @@ record ScriptText(String text) {
     }
 
     private static Stream<String> words(String line) {
-        return Stream.of(line.split("\\s+")).filter(word -> !word.isEmpty());
+        return Stream.of(line.split("\\h+")).filter(word -> !word.isEmpty());
     }
 }

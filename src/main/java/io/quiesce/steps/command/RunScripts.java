@@ -1,6 +1,5 @@
 package io.quiesce.steps.command;
 
-import org.jspecify.annotations.Nullable;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Sends the commands of a diagram in one round of a step, whether they name a script or not. Thread-safe. */
 public final class RunScripts {

@@ -1,18 +1,19 @@
 package io.quiesce.runbooks.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quiesce.command.Script;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptFilesTest {
 
@@ -24,14 +25,22 @@ class ScriptFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true, CRLF", "UTF-8, false, CR", "UTF-16LE, true, CRLF", "UTF-16LE, false, LF", "UTF-16BE, true, LF"})
+    @CsvSource({
+        "UTF-8, true, CRLF",
+        "UTF-8, false, CR",
+        "UTF-16LE, true, CRLF",
+        "UTF-16LE, false, LF",
+        "UTF-16BE, true, LF"
+    })
     void isTheSameScriptHoweverItWasSaved(String charset, boolean hasMark, String lineEnd) {
-        String saved = (hasMark ? "\uFEFF" : "") + TEXT.replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
+        String saved = (hasMark ? "\uFEFF" : "")
+                + TEXT.replace("\n", lineEnd.replace("CR", "\r").replace("LF", "\n"));
         ScriptFiles files = new ScriptFiles(
                 Map.of(NAME, FileText.of(saved.getBytes(Charset.forName(charset))), "lib.sh", FileText.of("a=1")));
 
         assertThat(files.require(NAME))
-                .isEqualTo(new Script(NAME, "Stops the café.", List.of("sh"), Map.of(NAME, TEXT, "scripts/db/lib.sh", "a=1")));
+                .isEqualTo(new Script(
+                        NAME, "Stops the café.", List.of("sh"), Map.of(NAME, TEXT, "scripts/db/lib.sh", "a=1")));
     }
 
     @ParameterizedTest
@@ -81,8 +90,17 @@ class ScriptFilesTest {
 
     @Test
     void bringsWhatItsFilesUseEvenInACircle() {
-        ScriptFiles files = ScriptFiles.of(
-                Map.of("stop.sh", "# uses: a.sh, b.sh", "a.sh", "# uses: c.sh stop.sh", "b.sh", "", "c.sh", "", "d.sh", ""));
+        ScriptFiles files = ScriptFiles.of(Map.of(
+                "stop.sh",
+                "#\u00A0uses:\u00A0a.sh, b.sh",
+                "a.sh",
+                "# uses: c.sh stop.sh",
+                "b.sh",
+                "",
+                "c.sh",
+                "",
+                "d.sh",
+                ""));
 
         assertThat(files.require(NAME).files().keySet())
                 .containsExactly(NAME, "scripts/db/a.sh", "scripts/db/b.sh", "scripts/db/c.sh");
@@ -110,7 +128,9 @@ class ScriptFilesTest {
         String content = text.replace("NUL", "\0").replace("CR", "\r").replace("LF", "\n");
         ScriptFiles files = ScriptFiles.of(Map.of("x.sh", content, "../lib.sh", "true"));
 
-        assertThatThrownBy(() -> files.require(name)).isInstanceOf(UnusableScript.class).hasMessageContaining(problem);
+        assertThatThrownBy(() -> files.require(name))
+                .isInstanceOf(UnusableScript.class)
+                .hasMessageContaining(problem);
     }
 
     @Test
@@ -132,8 +152,15 @@ class ScriptFilesTest {
 
     @Test
     void anUploadIsCompletedWithTheShippedFilesThatItNeeds() {
-        Map<String, String> shipped =
-                Map.of(NAME, "shipped", "scripts/db/lib.sh", "# uses: more.sh", "scripts/db/more.sh", "", "scripts/other.sh", "");
+        Map<String, String> shipped = Map.of(
+                NAME,
+                "shipped",
+                "scripts/db/lib.sh",
+                "# uses: more.sh",
+                "scripts/db/more.sh",
+                "",
+                "scripts/other.sh",
+                "");
 
         assertThat(ScriptFiles.of(Map.of("stop.sh", TEXT)).completion(List.of("<in a=\"" + NAME + " x\"/>"), shipped))
                 .containsOnlyKeys("processes/scripts/db/lib.sh", "processes/scripts/db/more.sh");

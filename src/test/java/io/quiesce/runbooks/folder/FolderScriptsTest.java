@@ -1,20 +1,20 @@
 package io.quiesce.runbooks.folder;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
 import static io.quiesce.runbooks.folder.Xml.call;
 import static io.quiesce.runbooks.folder.Xml.flows;
 import static io.quiesce.runbooks.folder.Xml.in;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.runbooks.files.Limit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.quiesce.runbooks.files.Limit;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FolderScriptsTest {
 
@@ -27,7 +27,8 @@ class FolderScriptsTest {
     @BeforeEach
     void drawARunbook() throws IOException {
         String body = call("Call", "run-command", in("nodes", "all") + in("command", "scripts/db/stop.sh"));
-        for (Map.Entry<String, String> file : Xml.runbook(body + flows("Lease", "Call", "End")).entrySet()) {
+        for (Map.Entry<String, String> file :
+                Xml.runbook(body + flows("Lease", "Call", "End")).entrySet()) {
             write(file.getKey(), file.getValue());
         }
     }
@@ -54,7 +55,9 @@ class FolderScriptsTest {
                 .containsEntry("processes/scripts/db/stop.sh", "# uses: lib.sh")
                 .containsEntry("processes/scripts/db/lib.sh", "mine")
                 .doesNotContainKey("processes/scripts/other.sh");
-        assertThat(runbook.files()).containsEntry("processes/scripts/db/lib.sh", "mine").hasSize(3);
+        assertThat(runbook.files())
+                .containsEntry("processes/scripts/db/lib.sh", "mine")
+                .hasSize(3);
         assertThat(Shipped.broken(runbook.runbook().resources())).isEmpty();
         assertThat(found().faults()).isEmpty();
     }
@@ -69,7 +72,8 @@ class FolderScriptsTest {
     @Test
     void aLinkMustNotLeadOutOfTheFolder(@TempDir Path elsewhere) throws IOException {
         Files.createDirectories(folder.resolve("scripts/db"));
-        Files.createSymbolicLink(folder.resolve("scripts/db/lib.sh"), Files.writeString(elsewhere.resolve("key"), "secret"));
+        Files.createSymbolicLink(
+                folder.resolve("scripts/db/lib.sh"), Files.writeString(elsewhere.resolve("key"), "secret"));
 
         assertRefused("leads out of the folder");
     }
@@ -87,11 +91,16 @@ class FolderScriptsTest {
         write("scripts/other.sh", "false");
 
         assertThat(found().runbooks()).hasSize(1);
-        assertThat(found().faults()).singleElement().satisfies(fault -> assertThat(fault.what()).contains("scripts/other.sh"));
+        assertThat(found().faults()).singleElement().satisfies(fault -> assertThat(fault.what())
+                .contains("scripts/other.sh"));
     }
 
     private void assertRefused(String why) throws IOException {
         assertThat(found().runbooks()).isEmpty();
-        assertThat(found().faults()).flatExtracting(FolderRefusal::why).singleElement().asString().contains("scripts/db/lib.sh", why);
+        assertThat(found().faults())
+                .flatExtracting(FolderRefusal::why)
+                .singleElement()
+                .asString()
+                .contains("scripts/db/lib.sh", why);
     }
 }

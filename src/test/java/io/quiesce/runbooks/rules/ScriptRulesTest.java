@@ -1,32 +1,33 @@
 package io.quiesce.runbooks.rules;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.quiesce.runbooks.folder.Xml.call;
 import static io.quiesce.runbooks.folder.Xml.flows;
 import static io.quiesce.runbooks.folder.Xml.in;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptRulesTest {
 
     private static List<Violation> violations(String mappings) {
-        Map<String, String> files = new TreeMap<>(Xml.withShipped(
-                Xml.runbook(call("Call", "run-command", in("nodes", "all") + mappings) + flows("Lease", "Call", "End"))));
+        Map<String, String> files = new TreeMap<>(Xml.withShipped(Xml.runbook(
+                call("Call", "run-command", in("nodes", "all") + mappings) + flows("Lease", "Call", "End"))));
         files.put("stop.sh", "true");
         return Shipped.broken(files);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scripts/db/stop.sh -- {{reason}} | sort", "cd /opt/app; scripts/start.sh", "./scripts/stop.sh"})
+    @ValueSource(
+            strings = {"scripts/db/stop.sh -- {{reason}} | sort", "cd /opt/app; scripts/start.sh", "./scripts/stop.sh"})
     void acceptsADeployedScriptAndFilesOnTheNode(String line) {
         assertThat(violations(in("command", line) + in("before", "") + "<camunda:out source='keptAnswer' target=''/>"))
                 .isEmpty();

@@ -2,9 +2,8 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.ScriptDelivery;
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.command.ScriptDelivery;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +43,8 @@ class EditingIT extends DrawnScenarioIT {
         deployed(copy.get("ID"), shutdown(copy, steps, fields), story.scripts(), 200);
         Run down = start(copy.get("ID"), START);
         JsonNode check = down.shown("Task_ApprovePlan", "planView").at("/checks/0");
-        assertThat(check.path("name").asText()).isEqualTo(story.rows("4.", "ID").get(0).get(1));
+        assertThat(check.path("name").asText())
+                .isEqualTo(story.rows("4.", "ID").get(0).get(1));
         assertThat(check.path("status").asText()).as(check.toString()).isEqualTo("ok");
         down.approve();
 
@@ -134,7 +135,9 @@ class EditingIT extends DrawnScenarioIT {
             return Pattern.compile("(?s)`(scripts/[^`]+)`[^`]*```sh\n(.*?)\n```")
                     .matcher(text)
                     .results()
-                    .collect(Collectors.toMap(block -> block.group(1), block -> "\uFEFF" + block.group(2).replace("\n", "\r\n")));
+                    .collect(Collectors.toMap(
+                            block -> block.group(1),
+                            block -> "\uFEFF" + block.group(2).replace("\n", "\r\n")));
         }
 
         private List<String> section(String number) {

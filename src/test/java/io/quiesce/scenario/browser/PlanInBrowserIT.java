@@ -33,7 +33,10 @@ class PlanInBrowserIT extends DrawnScenarioIT {
                 Map.of("ID", "hosts-shutdown", "Name", "Shut down hosts"),
                 "Call_Applications",
                 List.of(List.of("Call_Note", "Leave a note", "Run command, ask if it fails")),
-                List.of(List.of("Call_Note", "Nodes", "all"), List.of("Call_Note", "Command", COMMAND), List.of("Call_Note", "Does it change something?", "yes")));
+                List.of(
+                        List.of("Call_Note", "Nodes", "all"),
+                        List.of("Call_Note", "Command", COMMAND),
+                        List.of("Call_Note", "Does it change something?", "yes")));
         edited.<UserTask>getModelElementById("Task_ApprovePlan").setCamundaFormRef("approve-leave");
         deployed("hosts-shutdown", edited, 200);
         Run run = start("hosts-shutdown", START);

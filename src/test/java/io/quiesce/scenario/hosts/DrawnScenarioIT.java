@@ -2,7 +2,6 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.runbooks.folder.WholeRunbook;
@@ -30,6 +29,7 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.junit.jupiter.api.AfterEach;
 
 /** The base of scenarios that draw steps into a copy of a runbook for plain hosts, and deploy it as an editor. */
@@ -72,7 +72,8 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
         FlowNode before = diagram.getModelElementById(behind);
         for (List<String> step : steps) {
             FlowNode call = step.get(0).startsWith("Task")
- ? diagram.newInstance(ServiceTask.class) : diagram.newInstance(CallActivity.class);
+                    ? diagram.newInstance(ServiceTask.class)
+                    : diagram.newInstance(CallActivity.class);
             call.setId(step.get(0));
             call.setName(step.get(1));
             before.getParentElement().addChildElement(call);
@@ -110,7 +111,8 @@ public abstract class DrawnScenarioIT extends ScenarioIT {
     }
 
     /** @param scripts the texts by their names; the upload drops the folders, as the Modeler does */
-    public JsonNode deployed(String id, BpmnModelInstance diagram, Map<String, String> scripts, int status) throws IOException {
+    public JsonNode deployed(String id, BpmnModelInstance diagram, Map<String, String> scripts, int status)
+            throws IOException {
         // keeps a copy, which can be tried on real hosts through a watched folder
         Files.createDirectories(DRAWN);
         Files.writeString(DRAWN.resolve(id + ".bpmn"), Bpmn.convertToString(diagram));

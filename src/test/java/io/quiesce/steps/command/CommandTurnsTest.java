@@ -72,7 +72,8 @@ class CommandTurnsTest {
         commands.scripts.put(SCRIPT, "true");
         nodes.when(SCRIPT).prints("").when("n1", SCRIPT).answers(NOT_HERE);
 
-        assertThat(last("command", SCRIPT, "acts", acts, "atOnce", "any").answers()).containsOnlyKeys("n2");
+        assertThat(last("command", SCRIPT, "acts", acts, "atOnce", "any").answers())
+                .containsOnlyKeys("n2");
         work = "later";
         assertThat(last("command", SCRIPT, "atOnce", "any").answers()).containsOnlyKeys("n2");
 
@@ -104,8 +105,11 @@ class CommandTurnsTest {
     void thePlainCommandOfAReleasedDiagramCannotDecline() {
         nodes.when(SCRIPT).answers(NOT_HERE);
 
-        assertThat(last("command", SCRIPT, "acts", "yes", "atOnce", "any").failure()).isPresent();
-        assertThat(nodes.asked()).singleElement().satisfies(asked -> assertThat(asked.command().script()).isEmpty());
+        assertThat(last("command", SCRIPT, "acts", "yes", "atOnce", "any").failure())
+                .isPresent();
+        assertThat(nodes.asked())
+                .singleElement()
+                .satisfies(asked -> assertThat(asked.command().script()).isEmpty());
     }
 
     @Test
@@ -113,7 +117,9 @@ class CommandTurnsTest {
         commands.scripts.put(SCRIPT, "true");
         nodes.when("go").prints("").when(SCRIPT).prints("").when("n1", SCRIPT).answers(NOT_HERE);
 
-        assertThat(last("nodes", "n1", "acts", "yes", "before", SCRIPT, "askOn", "all").failure()).isEmpty();
+        assertThat(last("nodes", "n1", "acts", "yes", "before", SCRIPT, "askOn", "all")
+                        .failure())
+                .isEmpty();
         assertThat(nodes.lines("n1")).containsExactly(SCRIPT, "go");
     }
 

@@ -1,26 +1,26 @@
 package io.quiesce.steps.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.InEngine;
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.ScriptCall;
 import io.quiesce.command.ScriptedCommandRunner.Asked;
-import io.quiesce.runs.evidence.Evidence;
-import io.quiesce.runs.evidence.ExportedInput;
 import io.quiesce.lease.Plans;
 import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.runs.evidence.Evidence;
+import io.quiesce.runs.evidence.ExportedInput;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.plan.DrawnRuns;
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
-import org.camunda.bpm.engine.RepositoryService;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import io.quiesce.InEngine;
 
 /** A script on its way from the deployment through the plan to the node and the record. */
 @InEngine
@@ -51,22 +51,49 @@ class ScriptsIT {
 
     @Test
     void runsTheTextThatWasApprovedAndRecordsItOnce() {
-        run.nodes.when("scripts/db/ask.sh").prints("data\n").when("p1", "scripts/db/ask.sh").exits(69, "", "no key");
+        run.nodes
+                .when("scripts/db/ask.sh")
+                .prints("data\n")
+                .when("p1", "scripts/db/ask.sh")
+                .exits(69, "", "no key");
         run.nodes.when("scripts/db/stop.sh .*").prints("");
         Drawing runbook = new Drawing("scripted")
                 .lock()
-                .call("run-command", "nodes", "all", "atOnce", "any", "acts", "no", "command", "scripts/db/ask.sh", "keepAs", "pool")
+                .call(
+                        "run-command",
+                        "nodes",
+                        "all",
+                        "atOnce",
+                        "any",
+                        "acts",
+                        "no",
+                        "command",
+                        "scripts/db/ask.sh",
+                        "keepAs",
+                        "pool")
                 .survey()
                 .approval()
                 .branch(
                         "${pool == 'data'}",
-                        then -> then.call("run-command", "nodes", "all", "command", "scripts/db/stop.sh {{pool}}", "before", "", "keepAs", ""),
+                        then -> then.call(
+                                "run-command",
+                                "nodes",
+                                "all",
+                                "command",
+                                "scripts/db/stop.sh {{pool}}",
+                                "before",
+                                "",
+                                "keepAs",
+                                ""),
                         otherwise -> {})
                 .call("wait-until", "nodes", "all", "ask", "first", "command", "scripts/db/ask.sh");
 
         run.start(runbook);
         run.awaitTask("Task_ApprovePlan");
-        JsonNode plan = StoredView.in(beans.getBean(Plans.class).of(run.id()).orElseThrow().body()).orElseThrow().whole();
+        JsonNode plan = StoredView.in(
+                        beans.getBean(Plans.class).of(run.id()).orElseThrow().body())
+                .orElseThrow()
+                .whole();
         beans.getBean(RepositoryService.class)
                 .createDeployment()
                 .addString("test.bpmn", runbook.text())
@@ -80,7 +107,9 @@ class ScriptsIT {
         assertThat(plan.path("scripts").fieldNames())
                 .toIterable()
                 .containsExactly("scripts/db/ask.sh", "scripts/db/lib.sh", "scripts/db/stop.sh");
-        assertThat(sent("scripts/db/ask.sh")).extracting(asked -> asked.target().node()).containsExactly("p1", "p2", "p2");
+        assertThat(sent("scripts/db/ask.sh"))
+                .extracting(asked -> asked.target().node())
+                .containsExactly("p1", "p2", "p2");
         assertThat(sent("scripts/db/stop.sh 'data'")).hasSize(2).allSatisfy(asked -> {
             ScriptCall call = asked.command().script().orElseThrow();
             assertThat(call.script().sha256()).isEqualTo(planned.path("sha256").asText());
@@ -96,7 +125,8 @@ class ScriptsIT {
 
     private void assertRecorded(String sha256) {
         Evidence evidence = beans.getBean(Evidence.class);
-        List<Long> numbers = jdbc.sql("select no from command where root_id = ? and sentence = 'Stops the pool.' and input = ''")
+        List<Long> numbers = jdbc.sql(
+                        "select no from command where root_id = ? and sentence = 'Stops the pool.' and input = ''")
                 .param(run.id())
                 .query(Long.class)
                 .list();
@@ -111,6 +141,8 @@ class ScriptsIT {
     }
 
     private List<Asked> sent(String line) {
-        return run.nodes.asked().stream().filter(asked -> asked.line().equals(line)).toList();
+        return run.nodes.asked().stream()
+                .filter(asked -> asked.line().equals(line))
+                .toList();
     }
 }

@@ -1,14 +1,12 @@
 package io.quiesce.steps.plan;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.quiesce.execution.api.FailureAssert.assertThatRefusal;
 import static io.quiesce.steps.plan.PlanFixtures.TEST_OVS;
 import static io.quiesce.steps.support.StepFailureReason.NOT_IN_PLAN;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.runbooks.rules.model.Placement;
-import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepContext;
@@ -17,7 +15,9 @@ import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.runbooks.rules.model.Placement;
 import io.quiesce.steps.survey.DrawnPlanner;
 import io.quiesce.steps.survey.SurveyedDiagram;
 import java.time.Clock;
@@ -43,8 +43,7 @@ class AnyPlanTest {
     private ScriptFiles scripts = ScriptFiles.NONE;
 
     private final DrawnActs drawn = (run, given) -> DrawnPlanner.plan(
-            List.of(command("Ask", "count", "no", "osds"), command("Stop", stop, "yes", ""))
-                    .stream()
+            List.of(command("Ask", "count", "no", "osds"), command("Stop", stop, "yes", "")).stream()
                     .map(given)
                     .toList(),
             PlanFixtures.whole(TEST_OVS),

@@ -2,7 +2,6 @@ package io.quiesce.steps.plan;
 
 import static org.awaitility.Awaitility.await;
 
-import java.util.HashMap;
 import io.quiesce.Runs;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.ScriptedCommandRunner;
@@ -18,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,14 +1,15 @@
 package io.quiesce.steps.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
+
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.Drawing;
 import io.quiesce.steps.survey.DrawnPlanner;
-import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class EditedScriptTest {
 
@@ -21,7 +22,13 @@ class EditedScriptTest {
         return DrawnRunbook.of(
                 "x",
                 Map.of("x.bpmn", DIAGRAM, "stop.sh", SCRIPT, "lib.sh", FileText.of(library)),
-                Map.of("x.bpmn", DIAGRAM, "processes/scripts/db/stop.sh", SCRIPT, "processes/scripts/db/lib.sh", FileText.of("a=1\n")),
+                Map.of(
+                        "x.bpmn",
+                        DIAGRAM,
+                        "processes/scripts/db/stop.sh",
+                        SCRIPT,
+                        "processes/scripts/db/lib.sh",
+                        FileText.of("a=1\n")),
                 PlanFixtures.STEPS);
     }
 
@@ -30,7 +37,8 @@ class EditedScriptTest {
     }
 
     private static List<DrawnRow> rows(List<DrawnAct> acts) {
-        return DrawnPlanner.plan(acts, PlanFixtures.whole(PlanFixtures.TEST_OVS), Map.of()).rows();
+        return DrawnPlanner.plan(acts, PlanFixtures.whole(PlanFixtures.TEST_OVS), Map.of())
+                .rows();
     }
 
     @Test
