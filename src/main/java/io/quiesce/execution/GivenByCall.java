@@ -4,6 +4,7 @@ import io.quiesce.execution.api.StepContext;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,6 +23,8 @@ public final class GivenByCall {
 
     /** The input that holds the id of the called process instance, which is unique to each call. */
     private static final String CALL = "call";
+
+    private static final String LABEL = "callLabel";
 
     /** The input that names a command's answer. A call gives it as the target of the Out mapping of {@link #ANSWER}. */
     public static final String KEEP_AS = "keepAs";
@@ -44,18 +47,24 @@ public final class GivenByCall {
                 .findFirst();
     }
 
+    /** Returns the name of the call of the step's phase; empty if there is none. */
+    public static String labelOf(StepContext context) {
+        return context.inputs().getOrDefault(LABEL, "");
+    }
+
     /** Returns an id for this call of the step's phase, or the step's id if it is not in a called process. */
     public static String phaseOf(StepContext context) {
         return context.inputs().getOrDefault(CALL, context.step());
     }
 
-    /** Returns the named inputs and the id of the called process instance; empty if the process has no caller. */
+    /** Returns the named inputs, the call's label and the called instance's id; empty if the process has no caller. */
     public static Map<String, String> to(DelegateExecution execution, Set<String> names) {
         Map<String, String> given = new TreeMap<>();
         ExecutionEntity caller =
                 ((ExecutionEntity) execution).getProcessInstance().getSuperExecution();
         if (caller != null && caller.getBpmnModelElementInstance() instanceof CallActivity call) {
             given.put(CALL, execution.getProcessInstanceId());
+            given.put(LABEL, Objects.toString(call.getName(), "").strip().replaceAll("\\s+", " "));
             ExtensionElements extensions = call.getExtensionElements();
             Collection<CamundaIn> passed =
                     extensions == null ? List.of() : extensions.getChildElementsByType(CamundaIn.class);

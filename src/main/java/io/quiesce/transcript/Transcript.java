@@ -281,11 +281,11 @@ public final class Transcript {
     public void recordSample(String runId, String drain, Sample sample) {
         String sql =
                 """
-                insert into sample (root_id, drain, taken_at, remaining, total, unit, rest)
-                values (?, ?, ?, ?, ?, ?, ?)""";
+                insert into sample (root_id, drain, taken_at, remaining, total, unit, rest, sentence)
+                values (?, ?, ?, ?, ?, ?, ?, ?)""";
         atOnce.executeWithoutResult(status -> write(() -> jdbc.sql(sql)
                 .params(runId, drain, sample.at().atOffset(ZoneOffset.UTC))
-                .params(sample.left(), sample.total(), sample.unit(), sample.rest())
+                .params(sample.left(), sample.total(), sample.unit(), sample.rest(), sample.sentence())
                 .update()));
     }
 
@@ -299,7 +299,7 @@ public final class Transcript {
     public List<Sample> samples(String runId, String drain) {
         String sql =
                 """
-                select taken_at, remaining, total, unit, rest from sample
+                select taken_at, remaining, total, unit, rest, sentence from sample
                 where root_id = ? and drain = ? order by no""";
         return jdbc.sql(sql)
                 .params(runId, drain)
@@ -308,7 +308,8 @@ public final class Transcript {
                         row.getLong("remaining"),
                         row.getLong("total"),
                         row.getString("unit"),
-                        row.getString("rest")))
+                        row.getString("rest"),
+                        row.getString("sentence")))
                 .list();
     }
 

@@ -2,11 +2,15 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.Output;
+import io.quiesce.plan.CheckCode;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.vxvm.plan.CvmCode;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.steps.state.VxvmFailureReason;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,20 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     LeaveStoriesIT() {
         super(ScriptedVxvm::new);
+    }
+
+    @Test
+    void anEditorsCheckBecomesAFindingOfTheStacksPlan() throws IOException {
+        hosts.on("check-backup", (node, line) -> new Exited(1, Output.of("The backup is 2 days old."), Output.EMPTY));
+        String runbook = new EditedRunbook(LEAVE)
+                .call("Task_SurveyMember", "Backup", "run-check", "nodes", "node", "command", "check-backup")
+                .deploy(engine());
+
+        StoryRun run = planned(runbook);
+
+        run.findings().assertHas(CheckCode.WARNING, "Backup", "The backup is 2 days old.", "", "");
+        time.pass(PLAN_AGES);
+        run.approve().endsAt(LEFT_CLEANLY);
     }
 
     /** Returns a run for vb-2 that waits for its approval. */

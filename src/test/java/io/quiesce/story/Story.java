@@ -1,6 +1,7 @@
 package io.quiesce.story;
 
 import io.quiesce.Quiesce;
+import io.quiesce.runbooks.EngineRest;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.DiagramCoverage;
 import io.quiesce.scenario.MovableClock;
@@ -12,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +80,9 @@ abstract class Story<C extends ScriptedCluster> {
     @Autowired
     private RuntimeService runtime;
 
+    @Autowired
+    private IdentityService identities;
+
     private Instant begun;
 
     Story(Function<Clock, C> newHosts) {
@@ -108,6 +113,10 @@ abstract class Story<C extends ScriptedCluster> {
             // all engines of the JVM share Camunda's clock
             ClockUtil.reset();
         }
+    }
+
+    EngineRest engine() {
+        return new EngineRest(port, identities);
     }
 
     StoryRun start(String runbook) {

@@ -14,9 +14,17 @@ import java.util.List;
  *
  * @param samples pairs of epoch milliseconds and the remaining amount in {@code unit}; the oldest first
  * @param rows the items that remained at the latest sample, one object each
+ * @param sentence what the polled check last said; empty for any other wait
  */
 public record DrainChart(
-        String name, String unit, long total, long left, Instant updated, List<long[]> samples, JsonNode rows) {
+        String name,
+        String unit,
+        long total,
+        long left,
+        Instant updated,
+        List<long[]> samples,
+        JsonNode rows,
+        String sentence) {
 
     /** Formats an amount, such as {@code 1 volume}. The caller passes the unit in the plural. */
     public static String amount(long number, String unit) {
@@ -36,7 +44,11 @@ public record DrainChart(
         return progressSentence(updated);
     }
 
+    /** Has no full stop. */
     public String progressSentence(Instant now) {
+        if (!sentence.isEmpty()) {
+            return sentence.replaceFirst("\\.$", "");
+        }
         List<RemainingCount> counts = samples.stream()
                 .map(sample -> new RemainingCount(Instant.ofEpochMilli(sample[0]), sample[1]))
                 .toList();

@@ -78,18 +78,27 @@ public final class Evidence {
     /** Returns a drain with its latest {@code atMost} samples. */
     public DrainChart drain(String runId, String name, int atMost) {
         List<ChartSample> newestFirst = samples(runId, name, atMost);
-        String rest = jdbc.sql(
-                        "select rest from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
+        LatestSample last = jdbc.sql(
+                        "select rest, sentence from sample where root_id = ? and drain = ? order by no desc fetch first 1 rows only")
                 .params(runId, name)
-                .query(String.class)
+                .query(LatestSample.class)
                 .single();
         List<long[]> points = new ArrayList<>();
         newestFirst.forEach(sample -> points.add(new long[] {sample.at().toEpochMilli(), sample.left()}));
         Collections.reverse(points);
         ChartSample latest = newestFirst.get(0);
         return new DrainChart(
-                name, latest.unit(), latest.total(), latest.left(), latest.at(), points, jsonOrText(rest));
+                name,
+                latest.unit(),
+                latest.total(),
+                latest.left(),
+                latest.at(),
+                points,
+                jsonOrText(last.rest()),
+                last.sentence());
     }
+
+    private record LatestSample(String rest, String sentence) {}
 
     private record ChartSample(Instant at, long left, long total, String unit) {}
 

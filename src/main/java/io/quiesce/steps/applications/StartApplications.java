@@ -14,6 +14,7 @@ import io.quiesce.steps.support.HaltedApplication;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.SkippedHosts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,18 +43,22 @@ public final class StartApplications implements Step {
     private final ChosenNodes nodes;
     private final RunValues records;
     private final ApplicationRounds rounds;
+    private final SkippedHosts skipped;
 
-    StartApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds) {
+    StartApplications(
+            AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds, SkippedHosts skipped) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
         this.rounds = rounds;
+        this.skipped = skipped;
     }
 
     @Override
     public Outcome run(StepContext context) {
         String cluster = plans.of(context.runId()).cluster();
-        List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS));
+        List<Target> chosen = SkippedHosts.without(
+                skipped.of(context.runId()), nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS)));
         List<HaltedApplication> halted = records.stillHalted(cluster).last();
         List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
         Collections.reverse(order);

@@ -1,11 +1,7 @@
 package io.quiesce.steps.check;
 
-import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
-
-import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.plan.CheckOrder;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.support.CommandInputs;
@@ -25,11 +21,11 @@ final class CheckInputs {
 
     private CheckInputs() {}
 
-    /** @throws StepRefused if an input is invalid */
+    /** @throws CheckNotSent if an input is invalid */
     static CheckOrder read(StepContext context) {
         String command = context.inputs().getOrDefault("command", "").strip();
         if (!command.matches(CommandInputs.COMMAND)) {
-            throw refusal("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
+            throw new CheckNotSent("'command' is '%s', and %s.".formatted(command, CommandInputs.ONE_LINE));
         }
         String worst = choice("worst", context.inputs().get("worst"), "critical", "warning", "note");
         return new CheckOrder(
@@ -49,7 +45,7 @@ final class CheckInputs {
     private static Duration within(String given) {
         String text = given.isBlank() ? "PT1M" : given.strip();
         CommandInputs.withinFault(text, true).ifPresent(fault -> {
-            throw refusal(fault + ".");
+            throw new CheckNotSent(fault + ".");
         });
         return Duration.parse(text);
     }
@@ -58,13 +54,8 @@ final class CheckInputs {
     private static String choice(String input, @Nullable String given, String... choices) {
         String word = given == null || given.isBlank() ? choices[0] : given.strip();
         if (!List.of(choices).contains(word)) {
-            throw refusal("'%s' is '%s', expected %s.".formatted(input, word, String.join(" or ", choices)));
+            throw new CheckNotSent("'%s' is '%s', expected %s.".formatted(input, word, String.join(" or ", choices)));
         }
         return word;
-    }
-
-    static StepRefused refusal(String why) {
-        return new StepRefused(
-                Failure.of(INVALID_INPUT, "Check", "Nothing was sent. " + why).skippedBy(Gate.SKIPPING));
     }
 }

@@ -5,12 +5,13 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.FilledLine;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.hosts.CheckOutput;
 import io.quiesce.plan.CheckOrder;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.RecordedCheck;
 import io.quiesce.steps.command.CommandOrder;
+import io.quiesce.steps.command.DeployedScripts;
+import io.quiesce.steps.command.RunScripts;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
@@ -18,7 +19,6 @@ import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,34 +35,38 @@ final class CheckRunner {
 
     private final RunValues values;
     private final SkippedHosts skippedHosts;
+    private final DeployedScripts deployedScripts;
 
-    CheckRunner(RunValues values, SkippedHosts skippedHosts) {
+    CheckRunner(RunValues values, SkippedHosts skippedHosts, DeployedScripts deployedScripts) {
         this.values = values;
         this.skippedHosts = skippedHosts;
+        this.deployedScripts = deployedScripts;
     }
 
     /**
      * Returns no result for a node that people have skipped.
      *
-     * @throws StepRefused if the check has no node to run on, or its line cannot be filled in
+     * @throws CheckNotSent if the check has no node to run on, or its line cannot be filled in
      */
     RecordedCheck run(StepContext context, String id, String name, CheckOrder order) {
         RunScope scope = RunScope.of(context);
         List<Target> targets = targets(scope, order, skippedHosts.of(context.runId()));
         Map<String, List<String>> placeholders = values.of(scope);
         CommandInputs.valueFault(order.command(), scope, placeholders).ifPresent(fault -> {
-            throw CheckInputs.refusal(fault);
+            throw new CheckNotSent(fault);
         });
         Duration deadline = Collections.min(List.of(order.within(), MAX_TRY));
         Map<Target, Command> commands = new HashMap<>();
         targets.forEach(target ->
                 commands.put(target, Command.read("check", filled(order, placeholders, target.node()), deadline)));
+        RunScripts scripts = deployedScripts.of(context);
         Function<Target, CommandResult> ask =
-                target -> context.runner().run(target, Objects.requireNonNull(commands.get(target)));
+                target -> scripts.runner().run(target, Objects.requireNonNull(commands.get(target)));
 
         CheckOutput output = new CheckOutput(name, scope.cluster());
-        List<CheckResult> results =
-                order.asksEvery() ? ofEach(context, output, targets, ask) : List.of(ofFirst(output, targets, ask));
+        List<CheckResult> results = order.asksEvery()
+                ? ofEach(context, output, targets, ask)
+                : List.of(output.ofCluster(scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
         String line =
                 filled(order, placeholders, targets.size() == 1 ? targets.get(0).node() : "NODE");
         return new RecordedCheck(id, name, order, line, context.now(), results);
@@ -70,11 +74,11 @@ final class CheckRunner {
 
     private static List<Target> targets(RunScope scope, CheckOrder order, Set<String> skipped) {
         scope.refusal(order.nodes()).ifPresent(why -> {
-            throw CheckInputs.refusal(why);
+            throw new CheckNotSent(why);
         });
         List<Target> targets = scope.targets(scope.remainingNodes(order.nodes()));
         if (targets.isEmpty()) {
-            throw CheckInputs.refusal("All nodes that could answer were left out when the run was started.");
+            throw new CheckNotSent("All nodes that could answer were left out when the run was started.");
         }
         return order.asksEvery() ? SkippedHosts.without(skipped, targets) : SkippedHosts.candidates(skipped, targets);
     }
@@ -85,7 +89,7 @@ final class CheckRunner {
         try {
             return FilledLine.of(order.command()).with(here);
         } catch (IllegalArgumentException unusable) {
-            throw CheckInputs.refusal(CommandInputs.lineFault(order.command(), unusable));
+            throw new CheckNotSent(CommandInputs.lineFault(order.command(), unusable));
         }
     }
 
@@ -98,17 +102,5 @@ final class CheckRunner {
                 .map(answer ->
                         output.read(answer.getKey().node(), answer.getKey().node(), answer.getValue()))
                 .toList();
-    }
-
-    private static CheckResult ofFirst(CheckOutput output, List<Target> targets, Function<Target, CommandResult> ask) {
-        Map<Target, CommandResult> answers = new LinkedHashMap<>();
-        for (Target target : targets) {
-            CommandResult answer = ask.apply(target);
-            if (CheckOutput.isAnswer(answer)) {
-                return output.ofCluster(Map.of(target, answer));
-            }
-            answers.put(target, answer);
-        }
-        return output.ofCluster(answers);
     }
 }

@@ -1,9 +1,11 @@
 package io.quiesce.steps.check;
 
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+
 import io.quiesce.execution.SentSteps;
+import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.api.StepRefused;
 import io.quiesce.lease.CheckResults;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.ReadOnlyRun;
@@ -75,7 +77,12 @@ final class DrawnCheck implements RepeatedChecks {
             results.keep(runId, orUnknown(context, id, name, check));
             return Outcome.done();
         }
-        return Gate.judge(check.get(), approved.orElse(List.of()), context.waited());
+        try {
+            return Gate.judge(check.get(), approved.orElse(List.of()), context.waited());
+        } catch (CheckNotSent refused) {
+            return Outcome.failed(
+                    Failure.of(INVALID_INPUT, name, refused.sentence()).skippedBy(Gate.SKIPPING));
+        }
     }
 
     @Override
@@ -92,12 +99,9 @@ final class DrawnCheck implements RepeatedChecks {
     private static RecordedCheck orUnknown(StepContext context, String id, String name, Supplier<RecordedCheck> check) {
         try {
             return check.get();
-        } catch (StepRefused refused) {
-            CheckResult result = CheckResult.of(
-                    name,
-                    context.lease().cluster(),
-                    CheckStatus.UNKNOWN,
-                    refused.failure().text());
+        } catch (CheckNotSent refused) {
+            CheckResult result =
+                    CheckResult.of(name, context.lease().cluster(), CheckStatus.UNKNOWN, refused.sentence());
             return new RecordedCheck(id, name, CheckOrder.WITHOUT_COMMAND, "", context.now(), List.of(result));
         }
     }

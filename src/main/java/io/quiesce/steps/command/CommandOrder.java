@@ -25,6 +25,7 @@ import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -90,6 +92,16 @@ public record CommandOrder(
             throw refusal(NO_NODE_SELECTED, "All nodes that could answer were left out when the run was started.");
         }
         CommandPace remainingPace = new CommandPace(pace.atOnce(), pace.before(), pace.after(), asked);
+        return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
+    }
+
+    /** Returns a copy without the hosts that people have skipped, unless only they could give what the run needs. */
+    CommandOrder withoutSkipped(Set<String> skipped) {
+        boolean needsOne = pace.isAny() || expected.keepAs().isPresent();
+        List<Target> left =
+                needsOne ? SkippedHosts.candidates(skipped, targets) : SkippedHosts.without(skipped, targets);
+        CommandPace remainingPace = new CommandPace(
+                pace.atOnce(), pace.before(), pace.after(), SkippedHosts.candidates(skipped, pace.askedOn()));
         return new CommandOrder(left, line, values, within, acts, remainingPace, expected);
     }
 
@@ -201,13 +213,13 @@ public record CommandOrder(
                 .toList();
         Target first = Collections.min(problems.keySet());
         return failureOn(Failures.reasonOf(Objects.requireNonNull(results.get(first))), problems)
-                .withCommand(line, String.join("\n", excerpts.values()))
+                .withCommand(filled(line, first), String.join("\n", excerpts.values()))
                 .withUnclear(mayStillRun);
     }
 
     Failure failureOn(FailureReason reason, Map<Target, String> problems) {
         return Failures.onNodes(reason, Step.nameOf(RunCommand.class), problems, SKIPPING)
-                .withCommand(line, "");
+                .withCommand(filled(line, Collections.min(problems.keySet())), "");
     }
 
     private static String output(CommandResult result) {

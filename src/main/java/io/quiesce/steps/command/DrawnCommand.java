@@ -9,6 +9,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,14 @@ final class DrawnCommand {
     private final CommandTurns turns;
     private final AnyPlan plans;
     private final DeployedScripts scripts;
+    private final SkippedHosts skipped;
 
-    DrawnCommand(RunValues values, CommandTurns turns, AnyPlan plans, DeployedScripts scripts) {
+    DrawnCommand(RunValues values, CommandTurns turns, AnyPlan plans, DeployedScripts scripts, SkippedHosts skipped) {
         this.values = values;
         this.turns = turns;
         this.plans = plans;
         this.scripts = scripts;
+        this.skipped = skipped;
     }
 
     /**
@@ -40,8 +43,9 @@ final class DrawnCommand {
      */
     Outcome run(StepContext context, String bean, UnaryOperator<String> variable) {
         RunScope scope = RunScope.of(context);
-        CommandOrder order =
-                CommandOrderReader.read(context, scope, values.of(scope)).without(scope.leaveOut());
+        CommandOrder order = CommandOrderReader.read(context, scope, values.of(scope))
+                .without(scope.leaveOut())
+                .withoutSkipped(skipped.of(context.runId()));
         if (order.targets().isEmpty()) {
             return keepAnswer(context, order, variable, List.of());
         }

@@ -11,7 +11,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.FilledLine;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
-import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
@@ -21,6 +20,9 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.hosts.CheckOutput;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.steps.support.ChosenNodes;
@@ -29,12 +31,14 @@ import io.quiesce.steps.support.Excerpt;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
@@ -83,14 +87,15 @@ import org.springframework.stereotype.Component;
                     name = "left",
                     label = "What is left?",
                     group = "What",
-                    text = "code: nothing once the command exits 0. text: the number that it prints. lines: the "
-                            + "lines that it prints. /name/of/field: the number or the list in a field of the JSON "
-                            + "document that it prints. 0.0, [] and {} mean that nothing is left, and so does grep or "
-                            + "pgrep that finds nothing.",
+                    text =
+                            "check: the objects that a check names, until it is OK. code: nothing once the command exits 0. text: the number that it prints. lines: the "
+                                    + "lines that it prints. /name/of/field: the number or the list in a field of the JSON "
+                                    + "document that it prints. 0.0, [] and {} mean that nothing is left, and so does grep or "
+                                    + "pgrep that finds nothing.",
                     kind = InputKind.TEXT,
                     variable = true,
-                    pattern = AnswerForm.PATTERN,
-                    message = "is neither code, text, lines nor the way to a field such as /a/b",
+                    pattern = AwaitedCheck.FORM + "|" + AnswerForm.PATTERN,
+                    message = "is neither check, code, text, lines nor the way to a field such as /a/b",
                     defaultValue = "code",
                     ofCall = true),
             @Described.Input(
@@ -133,18 +138,21 @@ final class SampleCommand implements Step {
     private final RunValues values;
     private final Drains drains;
     private final DeployedScripts deployed;
+    private final SkippedHosts skippedHosts;
 
-    SampleCommand(ChosenNodes nodes, RunValues values, Drains drains, DeployedScripts deployed) {
+    SampleCommand(
+            ChosenNodes nodes, RunValues values, Drains drains, DeployedScripts deployed, SkippedHosts skippedHosts) {
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
         this.deployed = deployed;
+        this.skippedHosts = skippedHosts;
     }
 
     @Override
     public Outcome run(StepContext context) {
         RunScope scope = RunScope.of(context);
-        List<Target> targets = nodes.of(context, scope);
+        List<Target> chosen = nodes.of(context, scope);
         String line = context.input("command");
         Map<String, List<String>> placeholders = values.of(scope);
         RunScripts scripts = deployed.of(context);
@@ -154,14 +162,20 @@ final class SampleCommand implements Step {
             throw refusal(line, fault);
         });
         // a line that cannot be filled in is refused here, and not in the threads that ask the nodes
-        targets.forEach(target -> command(line, target, placeholders));
-        Poll poll = new Poll(context);
-        if (poll.asksEvery() && !targets.isEmpty()) {
+        chosen.forEach(target -> command(line, target, placeholders));
+        Poll poll = new Poll(context, new CheckOutput(PHASE_NAME, scope.cluster()), placeholders);
+        Set<String> skipped = skippedHosts.of(context.runId());
+        if (poll.asksEvery() && !chosen.isEmpty()) {
+            List<Target> targets = SkippedHosts.without(skipped, chosen);
+            if (targets.isEmpty()) {
+                return drains.polled(context, poll.unit(), 0, List.of(), "");
+            }
             context.fanOut().over(targets, ask).forEach(poll::add);
         } else {
-            scripts.firstAnswer(line, targets, ask, poll::isAnswer).forEach(poll::add);
+            scripts.firstAnswer(line, SkippedHosts.candidates(skipped, chosen), ask, poll::isAnswer)
+                    .forEach(poll::add);
         }
-        return poll.outcome(targets.size());
+        return poll.outcome(chosen.size());
     }
 
     private static Command command(String line, Target target, Map<String, List<String>> placeholders) {
@@ -184,12 +198,25 @@ final class SampleCommand implements Step {
     private final class Poll {
 
         private final StepContext context;
+        private final CheckOutput checkOutput;
+        private final Map<String, List<String>> placeholders;
+        private final Map<Target, CheckResult> checked = new TreeMap<>();
         private final Map<Target, OutstandingWork> left = new TreeMap<>();
         private final Map<Target, String> silent = new TreeMap<>();
         private final Map<Target, String> withErrorOutput = new TreeMap<>();
 
-        Poll(StepContext context) {
+        Poll(StepContext context, CheckOutput checkOutput, Map<String, List<String>> placeholders) {
             this.context = context;
+            this.checkOutput = checkOutput;
+            this.placeholders = placeholders;
+        }
+
+        private boolean awaitsCheck() {
+            return AwaitedCheck.FORM.equals(context.inputs().get("left"));
+        }
+
+        String unit() {
+            return context.inputs().getOrDefault("unit", "things");
         }
 
         boolean asksEvery() {
@@ -199,6 +226,9 @@ final class SampleCommand implements Step {
 
         /** An unreadable answer counts, so that {@link #add} reports it. */
         boolean isAnswer(CommandResult result) {
+            if (awaitsCheck()) {
+                return checkOutput.read("", "", result).status() != CheckStatus.UNKNOWN;
+            }
             try {
                 return result instanceof Exited exited && work(exited).isPresent();
             } catch (IllegalArgumentException unreadable) {
@@ -211,6 +241,23 @@ final class SampleCommand implements Step {
         }
 
         void add(Target target, CommandResult result) {
+            if (awaitsCheck()) {
+                addCheck(target, result);
+            } else {
+                addCount(target, result);
+            }
+        }
+
+        private void addCheck(Target target, CommandResult result) {
+            CheckResult check = checkOutput.read(target.node(), target.node(), result);
+            if (check.status() == CheckStatus.UNKNOWN) {
+                silent.put(target, check.sentence().replaceFirst("\\.$", ""));
+            } else {
+                checked.put(target, check);
+            }
+        }
+
+        private void addCount(Target target, CommandResult result) {
             Optional<OutstandingWork> work = result instanceof Exited exited ? read(target, exited) : Optional.empty();
             if (work.isEmpty()) {
                 silent.put(target, Reading.endingText(result));
@@ -236,8 +283,12 @@ final class SampleCommand implements Step {
         }
 
         Outcome outcome(int nodeCount) {
-            if (left.isEmpty() || (asksEvery() && !silent.isEmpty())) {
+            if ((left.isEmpty() && checked.isEmpty()) || (asksEvery() && !silent.isEmpty())) {
                 return Outcome.disturbed(failure(NO_ANSWER, silent));
+            }
+            if (awaitsCheck()) {
+                AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
+                return drains.polled(context, unit(), check.left(), check.rows(), check.sentence());
             }
             long total =
                     left.values().stream().mapToLong(OutstandingWork::number).sum();
@@ -247,16 +298,17 @@ final class SampleCommand implements Step {
             if (total == 0) {
                 noteDoubts(nodeCount);
             }
-            String unit = context.inputs().getOrDefault("unit", "things");
-            return drains.sampled(context, GivenByCall.phaseOf(context), unit, total, rows(unit));
+            return drains.polled(context, unit(), total, rows(), "");
         }
 
-        private List<DrainRow> rows(String unit) {
+        private List<DrainRow> rows() {
+            // a node that answers for the cluster is not where the things are
+            boolean isOfCluster = "first".equals(context.inputs().get("ask"));
             List<DrainRow> rows = new ArrayList<>();
             left.forEach((target, work) -> {
-                work.names().forEach(name -> rows.add(new DrainRow(name, target.node(), "")));
+                work.names().forEach(name -> rows.add(new DrainRow(name, isOfCluster ? "" : target.node(), "")));
                 if (left.size() > 1 && work.names().isEmpty() && work.number() > 0) {
-                    rows.add(new DrainRow(work.number() + " " + unit, target.node(), ""));
+                    rows.add(new DrainRow(work.number() + " " + unit(), target.node(), ""));
                 }
             });
             return rows;
@@ -276,7 +328,11 @@ final class SampleCommand implements Step {
         }
 
         private Failure failure(FailureReason reason, Map<Target, String> why) {
-            return Failures.onNodes(reason, PHASE_NAME, why, SKIPPING).withCommand(line(), "");
+            String sent = why.keySet().stream()
+                    .findFirst()
+                    .map(target -> command(line(), target, placeholders).line())
+                    .orElse(line());
+            return Failures.onNodes(reason, PHASE_NAME, why, SKIPPING).withCommand(sent, "");
         }
 
         private String line() {

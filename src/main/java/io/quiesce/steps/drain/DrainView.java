@@ -15,11 +15,15 @@ import java.util.List;
  * The drain as its form shows it; see the catalogue of the processes.
  *
  * @param name the name under which the whole list is stored
+ * @param title the label of the wait; empty if its form has a title of its own
+ * @param sentence what the polled check last said; empty for any other wait
  * @param trend the progress so far, in one sentence
  * @param forecast how long the rest will take; empty if unknown
  */
 record DrainView(
         String name,
+        String title,
+        String sentence,
         String unit,
         long left,
         long total,
@@ -31,7 +35,7 @@ record DrainView(
         String updated,
         List<DrainRow> rows) {
 
-    static DrainView of(String name, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    static DrainView of(String name, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         Sample latest = progress.latest();
         boolean stuck = progress.verdict() == DrainVerdict.STUCK;
         String pace = outlook.moving() ? "moving" : "slow";
@@ -40,6 +44,8 @@ record DrainView(
                 .orElse("");
         return new DrainView(
                 name,
+                title,
+                latest.sentence(),
                 Naming.unit(latest.total(), latest.unit()),
                 latest.left(),
                 latest.total(),

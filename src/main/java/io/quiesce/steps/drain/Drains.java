@@ -1,6 +1,7 @@
 package io.quiesce.steps.drain;
 
 import io.quiesce.basics.Json;
+import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
@@ -73,17 +74,26 @@ public final class Drains {
      */
     public Outcome sampled(StepContext context, String drain, String unit, List<DrainRow> rows) {
         DrainProgress progress = progress(context, keep(context, drain, unit, rows));
-        return outcome(drain, progress, byAmount(progress), rows);
+        return outcome(drain, "", progress, byAmount(progress), rows);
     }
 
     /**
-     * As {@link #sampled(StepContext, String, String, List)}, for things that are counted and not all named. A decision
+     * As {@link #sampled}, for the wait of a called phase, whose things are counted and not all named. A decision
      * applies to such a wait as a whole.
+     *
+     * @param sentence what a check said; empty if there is none. A new sentence counts as progress
      */
-    public Outcome sampled(StepContext context, String drain, String unit, long left, List<DrainRow> rows) {
+    public Outcome polled(StepContext context, String unit, long left, List<DrainRow> rows, String sentence) {
+        String drain = GivenByCall.phaseOf(context);
         list(context, drain, rows, row -> "");
-        DrainProgress progress = progress(context, keep(context, drain, unit, left, rows));
-        return outcome(drain, progress, byAmount(progress), rows);
+        DrainProgress progress = progress(context, keep(context, drain, unit, left, rows, sentence));
+        boolean moving = progress.forecast().isPresent() || hasChanged(progress.recent(), Sample::sentence);
+        return outcome(
+                drain,
+                GivenByCall.labelOf(context),
+                progress.rebasedAt(lastChange(progress.samples(), Sample::sentence)),
+                new Outlook(progress.forecast(), moving),
+                rows);
     }
 
     /**
@@ -92,17 +102,21 @@ public final class Drains {
      */
     public Outcome sampledWithProgress(StepContext context, String drain, String unit, List<DrainRow> rows) {
         DrainProgress progress = progress(context, keep(context, drain, unit, rows));
-        Instant changed = lastChange(progress.samples());
+        Instant changed = lastChange(progress.samples(), Sample::rest);
         List<SampledRows> looks = progress.recent().stream()
                 .map(sample -> new SampledRows(sample.at(), read(sample)))
                 .toList();
-        return outcome(drain, progress.rebasedAt(changed), byPercent(progress, looks), rows);
+        return outcome(drain, "", progress.rebasedAt(changed), byPercent(progress, looks), rows);
     }
 
-    private static Instant lastChange(List<Sample> samples) {
+    private static boolean hasChanged(List<Sample> samples, Function<Sample, String> part) {
+        return lastChange(samples, part).isAfter(samples.get(0).at());
+    }
+
+    private static Instant lastChange(List<Sample> samples, Function<Sample, String> part) {
         Sample last = samples.get(0);
         for (Sample sample : samples) {
-            if (!sample.rest().equals(last.rest())) {
+            if (!part.apply(sample).equals(part.apply(last))) {
                 last = sample;
             }
         }
@@ -115,9 +129,7 @@ public final class Drains {
 
     /** @param looks the rows of the recent samples */
     static Outlook byPercent(DrainProgress progress, List<SampledRows> looks) {
-        List<Sample> recent = progress.recent();
-        boolean moving = lastChange(recent).isAfter(recent.get(0).at());
-        return new Outlook(PercentForecast.of(looks), moving);
+        return new Outlook(PercentForecast.of(looks), hasChanged(progress.recent(), Sample::rest));
     }
 
     /** Returns the rows stored with a sample, at most {@link #MAX_ROWS}. */
@@ -125,20 +137,21 @@ public final class Drains {
         return List.of(Json.read("a sample of a drain", sample.rest(), DrainRow[].class));
     }
 
-    private static Outcome outcome(String drain, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
+    private static Outcome outcome(
+            String drain, String title, DrainProgress progress, Outlook outlook, List<DrainRow> rows) {
         DrainVerdict verdict = progress.verdict();
         return Outcome.done(
                 Map.of(
                         "drained", verdict == DrainVerdict.DRAINED,
                         "drainStuck", verdict == DrainVerdict.STUCK,
                         "nextSample", progress.pause(outlook.forecast()).toString()),
-                Map.of("drain", DrainView.of(drain, progress, outlook, bounded(rows))));
+                Map.of("drain", DrainView.of(drain, title, progress, outlook, bounded(rows))));
     }
 
     /** Stores a sample and returns all samples of the drain, oldest first. */
     public List<Sample> keep(StepContext context, String drain, String unit, List<DrainRow> rows) {
         list(context, drain, rows, DrainRow::key);
-        return keep(context, drain, unit, rows.size(), rows);
+        return keep(context, drain, unit, rows.size(), rows, "");
     }
 
     private void list(StepContext context, String drain, List<DrainRow> rows, Function<DrainRow, String> key) {
@@ -148,10 +161,12 @@ public final class Drains {
                 rows.stream().map(row -> ListedObject.of(key.apply(row), row)).toList());
     }
 
-    private List<Sample> keep(StepContext context, String drain, String unit, long left, List<DrainRow> rows) {
+    private List<Sample> keep(
+            StepContext context, String drain, String unit, long left, List<DrainRow> rows, String sentence) {
         List<Sample> before = transcript.samples(context.runId(), drain);
         long total = before.stream().mapToLong(Sample::total).max().orElse(0);
-        Sample sample = new Sample(context.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)));
+        Sample sample =
+                new Sample(context.now(), left, Math.max(total, left), unit, Json.write(bounded(rows)), sentence);
         transcript.recordSample(context.runId(), drain, sample);
         return Stream.concat(before.stream(), Stream.of(sample)).toList();
     }

@@ -11,6 +11,7 @@ import io.quiesce.steps.command.RunCommand;
 import io.quiesce.steps.power.ShutDownHosts;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Decisions;
@@ -54,6 +55,7 @@ final class KeepDebts implements RunOver {
             stack.keepCautions(runId);
         }
         Debt.of(DebtKind.NODES_ON, stayOn(runId)).ifPresent(debt -> debts.keep(runId, debt));
+        debts.keep(runId, DebtKind.NODES_SKIPPED, decisions.skipped(runId, SkippedHosts.STEPS));
         int leftOut = stepsLeftOut(decisions.of(runId));
         if (leftOut > 0) {
             debts.keep(runId, new Debt(DebtKind.STEPS, leftOut, List.of()));

@@ -12,9 +12,9 @@ import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.steps.support.SkippedHosts;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
@@ -32,9 +32,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SwitchOnHosts implements Step {
 
-    /** The two steps at which a person can skip a host. */
-    static final Set<String> PHASE = Set.of(Step.beanOf(SwitchOnHosts.class), Step.beanOf(WaitUntilHostsAnswer.class));
-
     private final AnyPlan plans;
     private final ChosenNodes nodes;
     private final SwitchOnRequest request;
@@ -50,7 +47,7 @@ final class SwitchOnHosts implements Step {
     @Override
     public Outcome run(StepContext context) {
         plans.of(context.runId()); // throws unless the plan is approved
-        List<Target> chosen = nodes.withoutSkipped(context, PHASE);
+        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
         if (chosen.isEmpty()) {
             return Outcome.done();
         }

@@ -12,6 +12,7 @@ import io.quiesce.inventory.WrittenDuration;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ final class WaitUntilHostsAnswer implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        List<Target> chosen = nodes.withoutSkipped(context, SwitchOnHosts.PHASE);
+        List<Target> chosen = nodes.withoutSkipped(context, SkippedHosts.STEPS);
         Outcome done = Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
         Map<Target, String> silent = power.notUpYet(context, chosen);

@@ -32,7 +32,7 @@ public final class SkippedHosts implements DecisionRule {
     private final RunValues values;
     private final ReadOnlyRuns readOnlyRuns;
 
-    SkippedHosts(
+    public SkippedHosts(
             Decisions decisions,
             DeployedDiagram diagrams,
             Transcript transcript,

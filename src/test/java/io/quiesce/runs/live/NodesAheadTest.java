@@ -34,7 +34,7 @@ class NodesAheadTest {
         for (String node : nodes) {
             rows.addObject().put("what", "p/1").put("node", node);
         }
-        return new DrainChart("flush", "volumes", 5, nodes.length, THEN, List.of(), rows);
+        return new DrainChart("flush", "volumes", 5, nodes.length, THEN, List.of(), rows, "");
     }
 
     @Test

@@ -77,7 +77,8 @@ class RunSummaryTest {
                 2,
                 THEN.plusSeconds(90),
                 List.of(new long[] {begun, 5}, new long[] {begun + 40_000, 2}, new long[] {begun + 90_000, 2}),
-                Json.readTree("the rows", rows.replace('\'', '"')));
+                Json.readTree("the rows", rows.replace('\'', '"')),
+                "");
     }
 
     private static TimelineSpan phase(String name, int from, @Nullable Integer to) {

@@ -61,7 +61,8 @@ class ApplicationStepsTest {
     }
 
     private Outcome start(String attempt, Duration later) {
-        return new StartApplications(run.plans, run.nodes, run.records, rounds(later)).run(context(attempt, later));
+        return new StartApplications(run.plans, run.nodes, run.records, rounds(later), run.skippedHosts())
+                .run(context(attempt, later));
     }
 
     private static Failure failure(Outcome outcome) {

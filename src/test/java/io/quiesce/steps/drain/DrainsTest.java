@@ -26,7 +26,7 @@ class DrainsTest {
 
     private static DrainView byAmount(Sample... samples) {
         DrainProgress progress = progress(samples);
-        return DrainView.of("flush", progress, Drains.byAmount(progress), List.of());
+        return DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of());
     }
 
     private static DrainRow done(double percent) {
@@ -37,7 +37,7 @@ class DrainsTest {
         DrainProgress progress = progress(sample(0, 1, 4, first.left()), sample(40, 1, 4, second.left()));
         List<SampledRows> looks = List.of(
                 new SampledRows(BEGUN, List.of(first)), new SampledRows(BEGUN.plusSeconds(40), List.of(second)));
-        return DrainView.of("flush", progress, Drains.byPercent(progress, looks), List.of(second));
+        return DrainView.of("flush", "", progress, Drains.byPercent(progress, looks), List.of(second));
     }
 
     @Test
@@ -70,7 +70,7 @@ class DrainsTest {
                 DrainRow.ofDisk("vpool1/5e1c", "ovs-e1", "on its way", "root.raw of web01", OptionalLong.of(700 << 20));
 
         assertThat(disk.left()).isEqualTo("700 MiB");
-        assertThat(DrainView.of("flush", progress, Drains.byAmount(progress), List.of(disk))
+        assertThat(DrainView.of("flush", "", progress, Drains.byAmount(progress), List.of(disk))
                         .trend())
                 .isEqualTo("1 of 2 holders left, root.raw of web01, up to 700 MiB; the last one finished 58 s ago");
     }

@@ -16,6 +16,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Surveyed;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.plan.ApprovedPlan;
@@ -26,6 +27,7 @@ import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.support.SkippedHosts;
 import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Origin;
@@ -80,6 +82,12 @@ public final class ApprovedRun {
 
     public ApprovedRun() {
         kept.hold(CLUSTER);
+    }
+
+    /** No host is skipped, so the diagram is never read. */
+    public SkippedHosts skippedHosts() {
+        ReadOnlyRuns none = new ReadOnlyRuns(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        return new SkippedHosts(decisions, null, kept.transcript(), records, none);
     }
 
     private static Inventory inventory() {

@@ -55,7 +55,7 @@ record PhaseTemplate(
             onHosts("start-applications", 1, "applicationsOutcome", "service"),
             new PhaseTemplate(
                     "wait-until",
-                    2,
+                    3,
                     "waitOutcome",
                     List.of("poll", "drain", "timeout"),
                     Map.of(),
