@@ -48,13 +48,15 @@ interface RunCommandCases extends TidyUpRuns {
         String probing = start("because");
         recordOutput(probing, "uptime", "");
         String run = start("because");
-        List.of("uptime", "shutdown -h now", "power state", "power on").forEach(line -> recordOutput(run, line, ""));
-        execute("update command set kind = 'last_act' where root_id = ? and line like 'shutdown%'", run);
-        execute("update command set kind = 'power' where root_id = ? and line like 'power%'", run);
+        List.of("uptime", "shutdown", "state", "on").forEach(line -> recordOutput(run, line, ""));
+        execute("update command set kind = 'last_act' where root_id = ? and line = 'shutdown'", run);
+        execute(
+                "update command set kind = 'power', line = 'power ' || line where root_id = ? and line in ('state', 'on')",
+                run);
 
         JsonNode changes = json("aude", "/runs/" + run + "/commands?changed=yes");
 
-        assertThat(changes.at("/commands").findValuesAsText("line")).containsExactly("power on", "shutdown -h now");
+        assertThat(changes.at("/commands").findValuesAsText("line")).containsExactly("power on", "shutdown");
         assertThat(changes.at("/count").asInt()).isEqualTo(2);
         assertThat(live("aude", run).at("/commands").findValuesAsText("change"))
                 .containsExactly("true", "false", "true", "false");

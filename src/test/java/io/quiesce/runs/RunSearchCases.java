@@ -177,7 +177,8 @@ interface RunSearchCases extends TidyUpRuns {
         HttpResponse<String> answer = get("aude", "/runs?state=lost");
 
         assertThat(answer.statusCode()).isEqualTo(400);
-        assertThat(answer.body()).contains("&#39;state&#39; is &#39;lost&#39;, expected running, ended or deleted.");
+        assertThat(answer.body())
+                .contains("&#39;state&#39; is &#39;lost&#39;, expected running, ended, deleted or planned.");
         assertThat(get("aude", "/runs.csv?state=lost").statusCode()).isEqualTo(400);
     }
 

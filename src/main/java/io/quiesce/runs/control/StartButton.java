@@ -5,7 +5,7 @@ package io.quiesce.runs.control;
  *
  * @param label such as {@code Start ce-1}
  * @param purpose what the runbook does, in one sentence; may be empty
- * @param node empty for the whole cluster
+ * @param node the start variable; empty if the runbook takes none, or is started for the whole cluster
  * @param action the path and query to which the button posts
  */
 public record StartButton(String label, String purpose, String runbook, String node, String action) {

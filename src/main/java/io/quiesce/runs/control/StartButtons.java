@@ -51,7 +51,7 @@ public final class StartButtons {
                         "runbook",
                         remedy.runbook(),
                         ofStack.stream().map(StartableRunbook::key).toList()));
-        String node = nodeFor(runbook, Objects.requireNonNullElse(remedy.node(), ""));
+        String node = Objects.requireNonNullElse(remedy.node(), "");
         if (!node.isEmpty() && cluster.node(node).isEmpty()) {
             throw notOneOf("node", node, cluster.nodeNames());
         }
@@ -60,7 +60,8 @@ public final class StartButtons {
                 .encode()
                 .buildAndExpand(clusterName, runbook.key(), node)
                 .toUriString();
-        return new StartButton(runbook.label(clusterName, node), runbook.purpose(), runbook.key(), node, action);
+        return new StartButton(
+                label(runbook, clusterName, node), runbook.purpose(), runbook.key(), nodeFor(runbook, node), action);
     }
 
     /** Returns the button for the runbook that a run's end event names. It stands in where the state names none. */
@@ -72,13 +73,17 @@ public final class StartButtons {
                     String node = nodeFor(runbook, run.node());
                     String label = end.flatMap(RunbookEnd::nextName)
                             .map(name -> node.isEmpty() ? name : name + ": " + node)
-                            .orElseGet(() -> runbook.label(run.cluster(), node));
+                            .orElseGet(() -> label(runbook, run.cluster(), run.node()));
                     String action = "/runs/%s/next".formatted(run.id());
                     return new StartButton(label, runbook.purpose(), runbook.key(), node, action);
                 });
     }
 
-    /** Drops the node if the runbook always works on the whole cluster, so that the label does not promise less. */
+    /** A runbook that takes no node may work on the whole cluster. It names the node only if its diagram says how. */
+    private String label(StartableRunbook runbook, String cluster, String node) {
+        return runbook.label(cluster, runbook.action().onNode().isPresent() ? node : nodeFor(runbook, node));
+    }
+
     private String nodeFor(StartableRunbook runbook, String node) {
         boolean takesNode = originals
                 .startOf(runbook.key())
