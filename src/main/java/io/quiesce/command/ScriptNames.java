@@ -1,12 +1,10 @@
 package io.quiesce.command;
 
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the names of scripts in command lines. A name is a path that begins with {@code scripts/}. Pure. */
 public final class ScriptNames {
@@ -31,7 +29,7 @@ public final class ScriptNames {
     }
 
     /** Returns all that looks like the name of a script anywhere in a text, such as a whole diagram. */
-    public static Set<String> mentionedIn(String text) {
-        return MENTION.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+    public static Stream<String> mentionedIn(String text) {
+        return MENTION.matcher(text).results().map(MatchResult::group);
     }
 }

@@ -80,6 +80,19 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         assertThat(kept()).noneMatch(name -> name.startsWith(command.id()));
     }
 
+    @Test
+    final void removesTheScriptOfAChangeThatIsStopped() throws Exception {
+        Command change = Command.act(newId(), "scripts/a/go.sh", Duration.ofSeconds(1))
+                .withScript(script("trap '' TERM; sleep 60", "", ""));
+        runner().run(node(), change);
+        await().until(() ->
+                kept().stream().anyMatch(name -> name.startsWith(change.id() + ScriptDelivery.FOLDER_MARK)));
+
+        runner().stop(node(), change.id());
+
+        assertThat(kept()).noneMatch(name -> name.startsWith(change.id()));
+    }
+
     private static ScriptCall script(String text, String library, String fact) {
         Map<String, String> files = Map.of("scripts/a/go.sh", text, "scripts/a/lib.sh", library);
         return new ScriptCall(

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -114,14 +115,15 @@ public final class ScriptFiles {
                     "Name the interpreter there, or remove the line to use sh.");
         }
         Map<String, String> texts = new LinkedHashMap<>(Map.of(name, script.text()));
+        checkLimits(name, texts.values());
         Deque<String> open = new ArrayDeque<>(List.of(name));
         while (!open.isEmpty()) {
             String user = open.remove();
-            checkLimits(name, texts.values());
             for (String used : new ScriptText(texts.getOrDefault(user, "")).uses()) {
                 String file = beside(user, used);
                 if (!texts.containsKey(file)) {
                     texts.put(file, usedText(user, used));
+                    checkLimits(name, texts.values());
                     open.add(file);
                 }
             }
@@ -161,6 +163,9 @@ public final class ScriptFiles {
                 .orElseThrow(() -> new UnusableScript(
                         subject + " is not in the deployment.",
                         "Add the file, or correct its name. For a file on the node, write ./ before the name."));
+        if (isTooLong(file)) {
+            throw tooLarge(subject, Limit.SCRIPT_BYTES);
+        }
         file.fault().ifPresent(fault -> {
             throw new UnusableScript(subject + " cannot be read. " + fault.problem(), fault.remedy());
         });
@@ -183,24 +188,34 @@ public final class ScriptFiles {
                 .sum();
         if (bytes > Limit.SCRIPT_BYTES.max() || texts.size() > Limit.SCRIPT_FILES.max()) {
             Limit limit = bytes > Limit.SCRIPT_BYTES.max() ? Limit.SCRIPT_BYTES : Limit.SCRIPT_FILES;
-            throw new UnusableScript(
-                    "The script '%s' exceeds the limit of %s.".formatted(name, limit.text()), LimitExceeded.REMEDY);
+            throw tooLarge("The script '%s'".formatted(name), limit);
         }
     }
 
-    /** Returns the names of the scripts that the diagrams mention and of the files that those use, here or not. */
+    private static boolean isTooLong(FileText file) {
+        return file.text().length() > Limit.SCRIPT_BYTES.max();
+    }
+
+    private static UnusableScript tooLarge(String subject, Limit limit) {
+        return new UnusableScript("%s exceeds the limit of %s.".formatted(subject, limit.text()), LimitExceeded.REMEDY);
+    }
+
+    /** Returns the names of the scripts here that the diagrams mention, and of the files here that those use. */
     public Set<String> neededBy(Collection<String> diagrams) {
         Set<String> needed = new TreeSet<>();
         Deque<String> open = new ArrayDeque<>();
-        diagrams.forEach(diagram -> open.addAll(ScriptNames.mentionedIn(diagram)));
+        Consumer<String> need = name -> {
+            if (needed.size() < Limit.FILES.max() && fileOf(name).isPresent() && needed.add(name)) {
+                open.add(name);
+            }
+        };
+        diagrams.stream().flatMap(ScriptNames::mentionedIn).forEach(need);
         while (!open.isEmpty()) {
             String name = open.remove();
-            if (needed.add(name)) {
-                fileOf(name).map(files::get).stream()
-                        .flatMap(file -> new ScriptText(file.text()).uses().stream())
-                        .filter(used -> used.matches(PART))
-                        .forEach(used -> open.add(beside(name, used)));
-            }
+            fileOf(name).map(files::get).filter(file -> !isTooLong(file)).stream()
+                    .flatMap(file -> new ScriptText(file.text()).uses().stream())
+                    .filter(used -> used.matches(PART))
+                    .forEach(used -> need.accept(beside(name, used)));
         }
         return needed;
     }

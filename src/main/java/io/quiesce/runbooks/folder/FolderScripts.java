@@ -50,7 +50,9 @@ final class FolderScripts {
 
     /** Says why a runbook must not be deployed. It would get the shipped script in place of the unusable one. */
     List<String> faultsOf(Runbook runbook) {
-        Set<String> needed = ScriptFiles.of(runbook.resources()).neededBy(diagramsOf(runbook));
+        Map<String, String> known = all();
+        faults.keySet().forEach(name -> known.put(name, ""));
+        Set<String> needed = ScriptFiles.of(known).neededBy(diagramsOf(runbook));
         return faults.entrySet().stream()
                 .filter(fault -> needed.contains(fault.getKey()))
                 .map(fault -> fault.getKey() + ": " + fault.getValue())

@@ -3,6 +3,7 @@ package io.quiesce.runbooks.rules.checks;
 import io.quiesce.command.Programs;
 import io.quiesce.command.Script;
 import io.quiesce.command.ScriptNames;
+import io.quiesce.runbooks.files.Limit;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.UnusableScript;
 import io.quiesce.runbooks.rules.model.Contents;
@@ -65,6 +66,7 @@ public final class ScriptRules {
         try {
             script = scripts.require(name);
         } catch (UnusableScript unusable) {
+            contents.budget().spend(Limit.SCRIPT_BYTES.max() / CHARACTERS_PER_UNIT);
             refuse(where, String.valueOf(unusable.getMessage()), unusable.remedy());
             return;
         }

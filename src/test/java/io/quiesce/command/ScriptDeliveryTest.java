@@ -1,0 +1,75 @@
+package io.quiesce.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a real shell does when the delivery goes wrong. {@link RealNodeContract} has the usual way. */
+class ScriptDeliveryTest {
+
+    @TempDir
+    Path home;
+
+    private static Command delivery(String node, String text) {
+        Script script = new Script("scripts/go.sh", "", List.of("sh"), Map.of("scripts/go.sh", text));
+        Command command = Command.read("id", "scripts/go.sh", Duration.ofSeconds(30));
+        return ScriptDelivery.plain(
+                new Target("c", node), command.withScript(new ScriptCall(script, Map.of("A", "b"))));
+    }
+
+    private int run(Command command) throws IOException, InterruptedException {
+        Process shell = new ProcessBuilder("sh", "-c", command.line())
+                .directory(home.toFile())
+                .start();
+        try (OutputStream in = shell.getOutputStream()) {
+            in.write(command.input().getBytes(StandardCharsets.UTF_8));
+        }
+        return shell.waitFor();
+    }
+
+    private List<Path> folders() throws IOException {
+        try (Stream<Path> folders = Files.list(home.resolve(Command.JOB_FOLDER))) {
+            return folders.toList();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{", "printf", "export", "\n}"})
+    void nothingRunsOfAnInputThatWasCut(String before) throws Exception {
+        Command whole = delivery("n1", ": > ran");
+
+        assertThat(run(whole.withInput(whole.input().substring(0, whole.input().indexOf(before)))))
+                .isNotZero();
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void aScriptThatCannotBeWrittenGivesNoAnswer() throws Exception {
+        Files.createFile(home.resolve(".quiesce"));
+
+        assertThat(run(delivery("n1", "exit 0"))).isEqualTo(126);
+    }
+
+    @Test
+    void theNextScriptOfTheSameNodeRemovesWhatAKilledShellHasLeft() throws Exception {
+        run(delivery("n1", "kill -KILL $PPID"));
+        run(delivery("n2", "true"));
+        assertThat(folders()).hasSize(1);
+
+        run(delivery("n1", "true"));
+
+        assertThat(folders()).isEmpty();
+    }
+}
