@@ -29,6 +29,9 @@ function logInWhenTheSessionEnds() {
   }).observe(document.body, { childList: true, subtree: true });
 }
 
+// RequireJS gives up on a plugin after 7 s, and the page then stays blank. The first request can take longer.
+window.require.config({ waitSeconds: 0 });
+
 try {
   const bar = await fetchBar();
   if (isLoggedIn(bar)) {

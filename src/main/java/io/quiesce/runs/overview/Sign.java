@@ -22,6 +22,16 @@ enum Sign {
         return valueOf(tone.name());
     }
 
+    /** Returns the classes that draw the sign: that of a check where there is one, or else that of a run. */
+    public String icon() {
+        return switch (this) {
+            case bad -> "q-status q-status-critical";
+            case warning, expected -> "q-status q-status-warning";
+            case unknown, ok -> "q-status q-status-" + name();
+            default -> "q-sign";
+        };
+    }
+
     /** Whether somebody should look at the cluster. */
     public boolean isTrouble() {
         return this == bad || this == warning || this == unknown;
