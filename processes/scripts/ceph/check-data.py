@@ -1,0 +1,61 @@
+#!/usr/bin/env python3
+# Checks that the OSDs are up and the PGs are active+clean.
+# uses: cluster.py plugin.py record.py
+from typing import List, Sequence
+
+import record
+from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, first_silent, is_active, read
+from plugin import CRITICAL, OK, UNKNOWN, WARNING, Result, check, verb
+
+MAX_PINGED = 3
+
+
+def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
+    """`silent` are OSDs that the map has as up, and that do not answer."""
+    osds = cluster.osds()
+    down = [name for name in osds if name in silent or not osds[name]["up"]]
+    states = cluster.pg_states()
+    total = sum(count for _, count in states)
+    inactive = sum(count for state, count in states if not is_active(state))
+    unknown = sum(count for state, count in states if "unknown" in state)
+    unclean = sum(count for state, count in states if "clean" not in state)
+    osds_down = f"{len(down)} of {len(osds)} OSDs {verb(len(down))} down"
+
+    def result(status: int, fact: str) -> Result:
+        facts = filter(None, [osds_down if down else "", fact])
+        sentence = ", and ".join(facts)
+        advice = f"Start {verb(len(down), 'it', 'them')}, and wait until all {total} PGs are active+clean."
+        return Result(status, sentence[0].upper() + sentence[1:] + ".", cluster.located(down, "down"),
+                      cluster.cells(down, "down"), record.remedy(cluster, down), advice if down else "")
+
+    if not osds:
+        return Result(CRITICAL, "The cluster has no OSDs.")
+    if len(down) == len(osds):
+        return result(CRITICAL, "")
+    if not cluster[STATUS]["mgrmap"]["available"]:
+        return result(UNKNOWN, "no manager reports on the PGs")
+    if inactive and inactive == unknown and not down:
+        return result(UNKNOWN, f"the manager has no report on {unknown} of {total} PGs")
+    if inactive:
+        return result(CRITICAL, f"{inactive} of {total} PGs {verb(inactive)} inactive")
+    if len(silent) >= MAX_PINGED:
+        return result(UNKNOWN, "no OSD that was asked has answered")
+    if down:
+        return result(WARNING, "")
+    if unclean:
+        return result(WARNING, f"{unclean} of {total} PGs {verb(unclean)} not clean")
+    return Result(OK, f"All {len(osds)} OSDs are up, and all {total} PGs are active+clean.")
+
+
+def main(_: List[str]) -> Result:
+    cluster = read(STATUS, HOSTS, OSDS, RECORD)
+    silent = []
+    for name in [name for name, osd in cluster.osds().items() if osd["up"]][:MAX_PINGED]:
+        if not first_silent([name]):
+            break
+        silent.append(name)
+    return decide(cluster, silent)
+
+
+if __name__ == "__main__":
+    check(main)

@@ -1,0 +1,63 @@
+#!/usr/bin/env python3
+# Checks whether somebody has set an OSD flag or taken a file system down.
+# uses: cluster.py plugin.py record.py
+from typing import List, NamedTuple, Sequence
+
+import record
+from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, Cluster, read
+from plugin import CRITICAL, OK, WARNING, Result, check, listed, verb
+
+OSD_FLAGS = ("noout", "noin", "noup", "nodown")
+
+
+class Setting(NamedTuple):
+    fact: str
+    # The runbook that undoes it, if Quiesce made it.
+    remedy: str = ""
+    node: str = ""
+    flag: str = ""
+
+
+def settings(cluster: Cluster) -> List[Setting]:
+    before = record.of(cluster)
+    flags = {"pause" if flag.startswith("pause") else flag
+             for flag in cluster[OSDS]["flags_set"] if flag.startswith(("no", "pause"))}
+    found = [Setting(f"{flag} is set", "ceph-restart" if flag == "noout" and before.noout else "", flag=flag)
+             for flag in sorted(flags)]
+    for group in ("crush_node_flags", "device_class_flags"):
+        for name, own in cluster[OSDS][group].items():
+            node = cluster.inventory.node(name)
+            found += [Setting(f"{flag} is set on {name}", "", node.name if node else "", flag) for flag in own]
+    for flag in OSD_FLAGS:
+        flagged = [name for name, osd in cluster.osds().items() if flag in osd["state"]]
+        for host, osds in cluster.by_node(flagged).items():
+            ours = [osd for osd in osds if flag == "noout" and osd in before.hosts.get(host, ())]
+            if ours:
+                found.append(Setting(f"noout is set on {host}", f"ceph-start-host {host}", host, flag))
+            found += [Setting(f"{flag} is set on {osd}", "", host, flag) for osd in osds if osd not in ours]
+    return found + [Setting(f"CephFS {name} is down", "ceph-restart" if name in before.filesystems else "")
+                    for name in cluster.filesystems_down()]
+
+
+def advice(found: Sequence[Setting]) -> str:
+    ours = [setting for setting in found if setting.remedy]
+    if not ours:
+        return f"Quiesce has no record of {verb(len(found), 'this', 'these')}. Ask who did it."
+    if len(ours) < len(found):
+        return f"Undo only what Quiesce did: {listed(setting.fact for setting in ours)}."
+    return f"{'Unset' if all(setting.flag for setting in ours) else 'Undo'} {verb(len(ours), 'it', 'them')}."
+
+
+def decide(cluster: Cluster) -> Result:
+    found = settings(cluster)
+    if not found:
+        return Result(OK, "No OSD flag is set.")
+    return Result(CRITICAL if any(setting.flag == "pause" for setting in found) else WARNING,
+                  listed(setting.fact for setting in found) + ".",
+                  [(setting.fact, "by Quiesce" if setting.remedy else "") for setting in found],
+                  sorted({(setting.node, setting.flag) for setting in found if setting.node}),
+                  next((setting.remedy for setting in found if setting.remedy), ""), advice(found))
+
+
+if __name__ == "__main__":
+    check(lambda _: decide(read(OSDS, HOSTS, FILESYSTEMS, RECORD)))

@@ -1,0 +1,36 @@
+#!/usr/bin/env python3
+# Checks that no libvirt or Proxmox guest runs on the host.
+# uses: plugin.py
+import json
+import shutil
+from typing import Any, List, Sequence
+
+from plugin import CRITICAL, OK, Result, check, listed, run, verb
+
+
+def of_proxmox(guests: Sequence[Any]) -> List[str]:
+    return [f"{guest.get('name', 'guest')} ({guest['vmid']})" for guest in guests if guest["status"] != "stopped"]
+
+
+def decide(guests: Sequence[str]) -> Result:
+    if not guests:
+        return Result(OK, "No guest runs.")
+    return Result(CRITICAL, f"{verb(len(guests), 'The guest', 'The guests')} {listed(guests)} "
+                            f"{verb(len(guests), 'runs', 'run')} here.",
+                  [(guest, "") for guest in guests], advice="Migrate the guests or shut them down first.")
+
+
+def main(_: List[str]) -> Result:
+    guests: List[str] = []
+    if shutil.which("virsh"):
+        names = run(["virsh", "-c", "qemu:///system", "list", "--name"], 30).text("virsh list")
+        guests += filter(None, map(str.strip, names.splitlines()))
+    if shutil.which("pvesh"):
+        for kind in ("qemu", "lxc"):
+            answer = run(["pvesh", "get", f"/nodes/localhost/{kind}", "--output-format", "json"], 30)
+            guests += of_proxmox(json.loads(answer.text("pvesh get")))
+    return decide(guests)
+
+
+if __name__ == "__main__":
+    check(main)

@@ -1,0 +1,25 @@
+#!/usr/bin/env python3
+# Checks Ceph's health, apart from what the other checks report.
+# uses: cluster.py plugin.py
+from cluster import STATUS, Cluster, read
+from plugin import OK, WARNING, Result, check
+
+REPORTED_ELSEWHERE = {"MON_DOWN", "MGR_DOWN", "OSD_DOWN", "OSD_HOST_DOWN", "OSD_RACK_DOWN", "OSD_ROOT_DOWN",
+                      "PG_AVAILABILITY", "PG_DEGRADED", "OSDMAP_FLAGS", "OSD_FLAGS"}
+
+
+def decide(cluster: Cluster) -> Result:
+    """HEALTH_ERR is a warning too: such a cluster may well serve data, and may have to be shut down."""
+    found = sorted((each["severity"], code, each["summary"]["message"])
+                   for code, each in cluster[STATUS]["health"]["checks"].items()
+                   if code not in REPORTED_ELSEWHERE and not each["muted"])
+    if not found:
+        return Result(OK, "Ceph reports no other health problem.")
+    severity, _, message = found[0]
+    more = f", and {len(found) - 1} more" if len(found) > 1 else ""
+    return Result(WARNING, f"{severity}: {message}{more}.", [(code, text) for _, code, text in found],
+                  advice="Read ceph health detail.")
+
+
+if __name__ == "__main__":
+    check(lambda _: decide(read(STATUS)))

@@ -1,0 +1,27 @@
+#!/usr/bin/env python3
+# Checks that no RBD, gateway or CephFS client is left.
+# uses: clients.py cluster.py plugin.py record.py
+from typing import List, Sequence
+
+import clients
+import record
+from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, read
+from plugin import CRITICAL, OK, Result, check
+
+
+def decide(found: Sequence[clients.Client]) -> Result:
+    if not found:
+        return Result(OK, "No client is left.")
+    return Result(CRITICAL, clients.summary(found, "still"), [client.item() for client in found],
+                  advice="Stop these clients. One that was killed stays listed for about a minute.")
+
+
+def main(_: List[str]) -> Result:
+    cluster = read(OSDS, HOSTS, FILESYSTEMS, RECORD)
+    if record.of(cluster).closed and record.osds_were_stopped(cluster):
+        return Result(OK, "An earlier shutdown has stopped the clients and the OSDs.")
+    return decide(clients.look_twice(cluster))
+
+
+if __name__ == "__main__":
+    check(main)

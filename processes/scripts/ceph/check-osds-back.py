@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+# Checks that the OSDs that were up before are up again.
+# uses: cluster.py plugin.py record.py
+# Arguments: [HOST...], to wait for these hosts' OSDs only.
+from typing import List, Sequence
+
+import record
+from cluster import HOSTS, OSDS, RECORD, Cluster, first_silent, read
+from plugin import CRITICAL, OK, Result, check, listed, verb
+
+MAX_PINGED = 5
+
+
+def expected(cluster: Cluster, hosts: Sequence[str]) -> List[str]:
+    """Without a record, an OSD that is down and out counts as dead. A whole host of them is only late."""
+    before, osds = record.of(cluster), cluster.osds()
+    own = [name for name in osds if name in cluster.daemons_on(hosts)] if hosts else list(osds)
+    if before.covers(hosts):
+        dead = set(before.down)
+    elif any(osds[name]["up"] for name in own):
+        dead = {name for name in own if not osds[name]["up"] and not osds[name]["in"]}
+    else:
+        dead = set()
+    dead |= cluster.daemons_on(cluster.inventory.skipped)
+    return [name for name in own if name not in dead]
+
+
+def doubtful(cluster: Cluster, hosts: Sequence[str]) -> List[str]:
+    """Returns an OSD of each host that has not started since the record. It never stopped, or the map is old news."""
+    before = record.of(cluster)
+    osds = cluster.osds()
+    old = [name for name in expected(cluster, hosts) if before.covers(hosts) and osds[name]["up_from"] <= before.epoch]
+    return [own[0] for own in cluster.by_node(old).values()][:MAX_PINGED]
+
+
+def decide(cluster: Cluster, hosts: Sequence[str]) -> Result:
+    wanted, down = expected(cluster, hosts), cluster.osds_down()
+    left = [name for name in wanted if name in down]
+    if left:
+        return Result(CRITICAL, f"{listed(left)} {verb(len(left))} not up yet.", cluster.located(left, "down"))
+    return Result(OK, f"{len(wanted)} {verb(len(wanted), 'OSD is', 'OSDs are')} up."
+                  + (f" The run does not wait for {listed(down)}." if down else ""))
+
+
+def main(hosts: List[str]) -> Result:
+    cluster = read(OSDS, HOSTS, RECORD)
+    result = decide(cluster, hosts)
+    silent = first_silent(doubtful(cluster, hosts)) if result.status == OK else None
+    if silent:
+        return Result(CRITICAL, f"{silent} does not answer yet.", cluster.located([silent], "silent"))
+    return result
+
+
+if __name__ == "__main__":
+    check(main)

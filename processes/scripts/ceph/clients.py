@@ -1,0 +1,112 @@
+# Who uses the cluster: RBD images that are open, object gateways, and CephFS sessions.
+# uses: cephcli.py cluster.py inventory.py plugin.py
+import json
+import re
+import time
+from typing import Any, Dict, Iterable, List, NamedTuple, Sequence, Tuple
+
+from cephcli import ceph, parsed, send
+from cluster import OSDS, Cluster
+from inventory import Inventory
+from plugin import Failure, run
+
+SECOND_LOOK_SECONDS = 3
+WATCHERS = ceph("tell", "osd.*", "dump_watchers", timeout_seconds=240)
+ENXIO = 6
+
+# By namespace and image id.
+Images = Dict[Tuple[str, str], str]
+
+
+class Client(NamedTuple):
+    host: str
+    # Such as "vms/ledger", and "has vms/ledger open".
+    what: str
+    does: str
+
+    def item(self) -> Tuple[str, str]:
+        return f"{self.what} on {self.host}", ""
+
+
+def ip(address: str) -> str:
+    """Takes "v1:10.0.0.1:0/123" or "[fd00::1]:0"."""
+    return re.sub(r"^(v1|v2|any):", "", address).partition("/")[0].rpartition(":")[0].strip("[]")
+
+
+def parse_watchers(text: str, up: Iterable[str]) -> List[Any]:
+    """Each OSD's JSON follows its name. One that is up and did not answer may have clients."""
+    parts = re.split(r"^(osd\.\d+): ", text, flags=re.MULTILINE)
+    answers = {osd: json.loads(answer) for osd, answer in zip(parts[1::2], parts[2::2])}
+    for osd in up:
+        if osd not in answers:
+            raise Failure(f"{osd} did not list its clients.")
+    return [watcher for answer in answers.values() for watcher in answer]
+
+
+def of_watchers(watchers: Iterable[Any], images: Images) -> List[Client]:
+    """A gateway watches eight objects. Ceph's own modules watch others, and are no clients."""
+    found = []
+    for watcher in watchers:
+        kind, _, key = watcher["object"].partition(".")
+        address = ip(watcher["entity_addr_t"]["addr"])
+        if kind == "rbd_header":
+            image = images.get((watcher["namespace"], key), f"image {key}")
+            found.append(Client(address, image, f"has {image} open"))
+        elif kind == "notify":
+            found.append(Client(address, "object gateway", "runs an object gateway"))
+    return found
+
+
+def of_sessions(filesystem: str, sessions: Iterable[Any], managers: Sequence[str]) -> List[Client]:
+    """The managers mount each file system themselves."""
+    return [Client(ip(session["inst"].split()[1]), f"CephFS {filesystem}", f"has CephFS {filesystem} mounted")
+            for session in sessions if f"mgr.{session['client_metadata'].get('entity_id')}" not in managers]
+
+
+def image_names(cluster: Cluster, watchers: Sequence[Any]) -> Images:
+    """A watcher names neither pool nor image. If `rbd` fails, the id has to do."""
+    spaces = sorted({watcher["namespace"] for watcher in watchers if watcher["object"].startswith("rbd_header.")})
+    places = [(pool["pool_name"], space)
+              for pool in cluster[OSDS]["pools"] if "rbd" in pool["application_metadata"] for space in spaces]
+    answers = send(*[["timeout", "20", "rbd", "ls", "-l", "--pool", pool, *(["--namespace", space] if space else []),
+                      "--format", "json"] for pool, space in places])
+    return {(space, image["id"]): "/".join(filter(None, [pool, space, image["image"]]))
+            for (pool, space), answer in zip(places, answers) if answer.code == 0
+            for image in json.loads(answer.out) if "id" in image}
+
+
+def host_name(address: str, inventory: Inventory) -> str:
+    """Prefers the inventory's name, then the resolver's."""
+    names = [address] if inventory.node(address) else run(["getent", "hosts", address], 3).out.split()[1:]
+    return next((inventory.name(name) for name in names if inventory.node(name)), names[0] if names else address)
+
+
+def look(cluster: Cluster) -> List[Client]:
+    ranks = [(name, mds, state) for name in cluster.filesystems() for mds, state in cluster.ranks(name).items()]
+    for name, mds, state in ranks:
+        if state not in ("up:active", "up:stopping"):
+            raise Failure(f"{mds} of CephFS {name} is {state}, and cannot list its clients.")
+    commands = [ceph("tell", mds, "session", "ls") for _, mds, _ in ranks]
+    watched, *answers = send(WATCHERS, *commands)
+    watchers = parse_watchers(watched.text("ceph tell osd.* dump_watchers", (0, ENXIO)),
+                              [name for name, osd in cluster.osds().items() if osd["up"]])
+    found = of_watchers(watchers, image_names(cluster, watchers))
+    for (name, _, _), command, answer in zip(ranks, commands, answers):
+        found += of_sessions(name, parsed(command, answer), list(cluster.placement()))
+    hosts = {address: host_name(address, cluster.inventory) for address in {client.host for client in found}}
+    return sorted({client._replace(host=hosts[client.host]) for client in found})
+
+
+def look_twice(cluster: Cluster) -> List[Client]:
+    """OSDs name no watcher for about a second after a PG has changed its primary."""
+    found = look(cluster)
+    if found:
+        return found
+    time.sleep(SECOND_LOOK_SECONDS)
+    return look(cluster)
+
+
+def summary(found: Sequence[Client], adverb: str = "") -> str:
+    more = len(found) - 1
+    others = f", and there {'is 1 more client' if more == 1 else f'are {more} more clients'}" if more else ""
+    return " ".join(filter(None, [found[0].host, adverb, found[0].does])) + others + "."

@@ -1,0 +1,142 @@
+# What the monitors say about the cluster. A daemon is named as Ceph names it, such as osd.3.
+# uses: cephcli.py inventory.py plugin.py
+from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Set, Tuple
+
+import inventory
+from cephcli import Command, ceph, parsed, send, title
+from plugin import Failure, listed
+
+STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS = "status", "node ls", "osd dump", "mgr dump", "fs dump"
+PGS, RECORD = "pg dump pgs", "config-key dump quiesce/"
+GATEWAYS = {"rgw": "object gateway", "rgw-nfs": "NFS gateway", "tcmu-runner": "iSCSI gateway"}
+NOT_JOINABLE = 1
+PING_SECONDS = 10
+
+
+class Cluster:
+    """The answers to some of the queries above, and the inventory."""
+
+    def __init__(self, answers: Mapping[str, Any], nodes: inventory.Inventory) -> None:
+        self.answers = answers
+        self.inventory = nodes
+
+    def __getitem__(self, query: str) -> Any:
+        return self.answers[query]
+
+    def placement(self) -> Dict[str, str]:
+        """Returns the host of each daemon. Ceph forgets a manager or an MDS that has stopped."""
+        return {f"{kind}.{name}": host
+                for kind, hosts in self[HOSTS].items() for host, names in hosts.items() for name in names}
+
+    def gateways(self) -> List[Tuple[str, str]]:
+        """Returns the service and the host of each gateway. Gateways of different zones do not replace each other."""
+        found = []
+        for kind, service in self[STATUS]["servicemap"]["services"].items():
+            for name, daemon in service["daemons"].items():
+                if kind in GATEWAYS and name != "summary":
+                    zone = daemon["metadata"].get("zone_name", "default")
+                    found.append((GATEWAYS[kind] + ("" if zone == "default" else f" of zone {zone}"),
+                                  daemon["metadata"]["hostname"]))
+        return found
+
+    def spellings(self, name: str) -> Set[str]:
+        """Returns what Ceph calls a node. Its daemons need not agree on the domain."""
+        hosts = set(self.placement().values())
+        if STATUS in self.answers:
+            hosts.update(host for _, host in self.gateways())
+        if self.inventory.node(name):
+            return {host for host in hosts if self.inventory.node(host) == self.inventory.node(name)}
+        return set(filter(None, [inventory.same_host(name, hosts)]))
+
+    def daemons_on(self, names: Iterable[str]) -> Set[str]:
+        hosts = {host for name in names for host in self.spellings(name)}
+        return {daemon for daemon, host in self.placement().items() if host in hosts}
+
+    def require(self, names: Sequence[str]) -> None:
+        """Ceph approves the stop of a daemon that does not exist, so a misspelt name must fail here."""
+        if not names:
+            raise Failure("Name at least one host.")
+        for name in names:
+            if not self.spellings(name):
+                known = listed(sorted(set(self.placement().values())))
+                raise Failure(f"Ceph has no daemon on a host {name}. Its hosts are {known}.")
+
+    def by_node(self, daemons: Iterable[str]) -> Dict[str, List[str]]:
+        """Groups daemons by the inventory's name of their host. An OSD that never started has none."""
+        placement = self.placement()
+        found: Dict[str, List[str]] = {}
+        for daemon in daemons:
+            if daemon in placement:
+                found.setdefault(self.inventory.name(placement[daemon]), []).append(daemon)
+        return found
+
+    def located(self, daemons: Sequence[str], state: str) -> List[Tuple[str, str]]:
+        """Returns a check's objects, such as ("osd.3", "down on ce-4")."""
+        nodes = {daemon: node for node, own in self.by_node(daemons).items() for daemon in own}
+        return [(daemon, f"{state} on {nodes[daemon]}" if daemon in nodes else state) for daemon in daemons]
+
+    def cells(self, daemons: Sequence[str], state: str) -> List[Tuple[str, str]]:
+        """Returns a check's nodes, such as ("ce-4", "osd.3 and osd.4 down")."""
+        return [(node, f"{listed(own)} {state}") for node, own in self.by_node(daemons).items()]
+
+    def osds(self) -> Dict[str, Any]:
+        return {f"osd.{osd['osd']}": osd for osd in self[OSDS]["osds"] if "destroyed" not in osd["state"]}
+
+    def osds_down(self) -> List[str]:
+        return [name for name, osd in self.osds().items() if not osd["up"]]
+
+    def has_noout(self, osd: Optional[str] = None) -> bool:
+        """Tells whether the flag is set on this very OSD, or else for the whole cluster."""
+        if osd is None:
+            return "noout" in self[OSDS]["flags_set"]
+        return any(f"osd.{each['osd']}" == osd and "noout" in each["state"] for each in self[OSDS]["osds"])
+
+    def quorum(self) -> List[str]:
+        return [f"mon.{name}" for name in self[STATUS]["quorum_names"]]
+
+    def monitors_down(self) -> List[str]:
+        return [name for name in self.placement() if name.startswith("mon.") and name not in self.quorum()]
+
+    def managers(self) -> List[str]:
+        """Returns the managers that run, the active one first."""
+        names = [self[MANAGERS]["active_name"]] + [standby["name"] for standby in self[MANAGERS]["standbys"]]
+        return [f"mgr.{name}" for name in names if name]
+
+    def pg_states(self) -> List[Tuple[Set[str], int]]:
+        """Returns each combination of states with its number of PGs. Without a manager these are old figures."""
+        pgmap = self[STATUS]["pgmap"]
+        states = [(set(each["state_name"].split("+")), each["count"]) for each in pgmap.get("pgs_by_state", [])]
+        unreported = pgmap["num_pgs"] - sum(count for _, count in states)
+        return states + ([({"unknown"}, unreported)] if unreported else [])
+
+    def filesystems(self) -> Dict[str, Any]:
+        return {each["mdsmap"]["fs_name"]: each["mdsmap"] for each in self[FILESYSTEMS]["filesystems"]}
+
+    def filesystems_down(self) -> List[str]:
+        """Returns those after `fs set NAME down true` or `fs fail NAME`."""
+        return [name for name, fs in self.filesystems().items() if fs["max_mds"] == 0 or fs["flags"] & NOT_JOINABLE]
+
+    def ranks(self, filesystem: str) -> Dict[str, str]:
+        """Returns the state of each MDS that holds a rank."""
+        return {f"mds.{mds['name']}": mds["state"] for mds in self.filesystems()[filesystem]["info"].values()
+                if mds["state"] != "up:standby-replay"}
+
+
+def read(*queries: str, after: Sequence[Command] = ()) -> Cluster:
+    """Sends the changes in `after`, and then the queries, in one call."""
+    commands = [ceph(*query.split()) for query in queries]
+    answers = send(*after, *commands)
+    for change, answer in zip(after, answers):
+        answer.text(title(change))
+    values = [parsed(command, answer) for command, answer in zip(commands, answers[len(after):])]
+    return Cluster(dict(zip(queries, values)), inventory.read())
+
+
+def first_silent(osds: Sequence[str]) -> Optional[str]:
+    """Asks OSDs themselves. The OSD map keeps the last ones to stop as up, and all of them under nodown."""
+    answers = send(*[ceph("tell", osd, "version", timeout_seconds=PING_SECONDS) for osd in osds])
+    return next((osd for osd, answer in zip(osds, answers) if answer.code != 0), None)
+
+
+def is_active(states: Set[str]) -> bool:
+    return "active" in states and "stale" not in states

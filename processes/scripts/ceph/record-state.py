@@ -1,0 +1,25 @@
+#!/usr/bin/env python3
+# Records in the cluster which daemons run, for the restart.
+# uses: cluster.py plugin.py record.py
+from typing import List
+
+import record
+from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, STATUS, Cluster, read
+from plugin import command, listed
+
+
+def decide(cluster: Cluster) -> record.Record:
+    now = record.renewed(cluster)
+    return now._replace(shutdown=True,
+                        filesystems=[name for name in now.filesystems if name in cluster.filesystems_down()])
+
+
+def main(_: List[str]) -> str:
+    cluster = read(STATUS, HOSTS, OSDS, FILESYSTEMS, RECORD)
+    before = decide(cluster)
+    record.save(before, cluster)
+    return f"The state is recorded. Down before the shutdown: {listed(before.down) or 'nothing'}."
+
+
+if __name__ == "__main__":
+    command(main)
