@@ -23,8 +23,10 @@ def decide(guests: Sequence[str]) -> Result:
 def main(_: List[str]) -> Result:
     guests: List[str] = []
     if shutil.which("virsh"):
-        names = run(["virsh", "-c", "qemu:///system", "list", "--name"], 30).text("virsh list")
-        guests += filter(None, map(str.strip, names.splitlines()))
+        names = run(["virsh", "-c", "qemu:///system", "list", "--name"], 30)
+        # A host may have virsh and no libvirt daemon. Guests outlive that daemon, though.
+        if names.code == 0 or run(["pgrep", "^(qemu-system|qemu-kvm|kvm$)"], 30).code != 1:
+            guests += filter(None, map(str.strip, names.text("virsh list").splitlines()))
     if shutil.which("pvesh"):
         for kind in ("qemu", "lxc"):
             answer = run(["pvesh", "get", f"/nodes/localhost/{kind}", "--output-format", "json"], 30)

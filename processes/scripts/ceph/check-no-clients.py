@@ -18,7 +18,7 @@ def decide(found: Sequence[clients.Client]) -> Result:
 
 def main(_: List[str]) -> Result:
     cluster = read(OSDS, HOSTS, FILESYSTEMS, RECORD)
-    if record.of(cluster).closed and record.osds_were_stopped(cluster):
+    if record.is_past_clients(cluster):
         return Result(OK, "An earlier shutdown has stopped the clients and the OSDs.")
     return decide(clients.look_twice(cluster))
 

@@ -7,7 +7,7 @@ from plugin import CRITICAL, OK, Result, check, verb
 
 
 def decide(cluster: Cluster) -> Result:
-    if record.of(cluster).closed and record.osds_were_stopped(cluster):
+    if record.is_past_clients(cluster):
         return Result(OK, "An earlier shutdown has stopped the OSDs.")
     if not cluster[STATUS]["mgrmap"]["available"]:
         return Result(CRITICAL, "No manager reports on the PGs.")

@@ -25,7 +25,7 @@ def decide(found: Sequence[clients.Client], inventory: Inventory) -> Result:
 
 def main(_: List[str]) -> Result:
     cluster = read(OSDS, HOSTS, FILESYSTEMS, RECORD)
-    return decide([] if record.osds_were_stopped(cluster) else clients.look(cluster), cluster.inventory)
+    return decide([] if record.is_past_clients(cluster) else clients.look(cluster), cluster.inventory)
 
 
 if __name__ == "__main__":

@@ -68,6 +68,11 @@ def osds_were_stopped(cluster: Cluster) -> bool:
     return record.shutdown and 2 * sum(osd["up"] for osd in expected) < len(expected)
 
 
+def is_past_clients(cluster: Cluster) -> bool:
+    """Tells whether this is the rest of an aborted shutdown, in which no OSD could answer or serve a client."""
+    return of(cluster).closed and osds_were_stopped(cluster)
+
+
 def renewed(cluster: Cluster) -> Record:
     """Returns the state of now, in which what earlier runs stopped does not count as down.
 

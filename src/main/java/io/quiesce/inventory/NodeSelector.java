@@ -11,7 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * Resolves a selector to nodes of a cluster. A selector is {@code all}, {@code node} for the run's node, or a
- * comma-separated list of roles and node names. An empty selector never means all.
+ * comma-separated list of roles and node names. A role written as {@code optional.mds} may match no node. An empty
+ * selector never means all.
  */
 public final class NodeSelector {
 
@@ -20,6 +21,8 @@ public final class NodeSelector {
 
     /** Stands for the run's node, in runs that concern a single node. */
     public static final String NODE = "node";
+
+    private static final String OPTIONAL = "optional.";
 
     private NodeSelector() {}
 
@@ -104,13 +107,17 @@ public final class NodeSelector {
             if (name.isEmpty()) {
                 return SelectorSentences.missingName(text);
             }
+            if (name.startsWith(OPTIONAL) && cluster.node(name).isEmpty()) {
+                nodes.addAll(withRole(name.substring(OPTIONAL.length()), cluster));
+                continue;
+            }
             List<Node> matches = cluster.node(name).map(List::of).orElseGet(() -> withRole(name, cluster));
             if (matches.isEmpty()) {
                 return SelectorSentences.unknownNode(name, nearestWord(name, cluster), cluster);
             }
             nodes.addAll(matches);
         }
-        return new NodeSelection.Selected(List.copyOf(nodes));
+        return selectedOr(List.copyOf(nodes), SelectorSentences.noNodeWithRole(text, cluster));
     }
 
     /** Returns the roles that the stack defines and the roles that the nodes have. */

@@ -49,6 +49,12 @@ class NodeSelectorTest {
     }
 
     @Test
+    void anOptionalRoleMayMatchNoNodeButTheWholeSelectorMayNot() {
+        assertThat(selected("master, optional.gateway, optional.extra", OVS)).containsExactly("ovs-m1", "ovs-m2", "ovs-e1");
+        assertThat(refused("optional.gateway", OVS)).contains("optional.gateway");
+    }
+
+    @Test
     void oneNameIsEnough() {
         assertThat(selected("ovs-m2", OVS)).containsExactly("ovs-m2");
     }
