@@ -18,9 +18,10 @@ def decide(own: Sequence[units.Unit], node: str) -> Result:
     cell = "; ".join(f"{names(some)} {state}" for some, state in ((down, "down"), (up, "up")) if some)
     cells = [(node, cell)] if node and cell else []
     if down:
+        startable = node and any(unit.state == "inactive" for unit in down)
         # The same sentence on each host, so that the pages show it once.
         return Result(WARNING, "Ceph daemons are stopped.", [(unit.daemon, unit.state) for unit in down], cells,
-                      f"ceph-start-host {node}" if node else "", "Start them.")
+                      f"ceph-start-host {node}" if startable else "", "Start them." if startable else "")
     return Result(OK, "The Ceph daemons run.", nodes=cells)
 
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Checks that the OSDs are up and the PGs are active+clean.
 # uses: cluster.py plugin.py record.py
+import time
 from typing import List, Sequence
 
 import record
@@ -8,6 +9,14 @@ from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, first_silent, is_activ
 from plugin import CRITICAL, OK, UNKNOWN, WARNING, Result, check, verb
 
 MAX_PINGED = 3
+PEERING_SECONDS = 8
+
+
+def startable(cluster: Cluster, down: Sequence[str]) -> List[str]:
+    """An OSD that is out while others of its host are up needs a disk, not a start."""
+    osds = cluster.osds()
+    return [name for own in cluster.by_node(osds).values() for name in own
+            if name in down and (osds[name]["in"] or not any(osds[each]["up"] for each in own))]
 
 
 def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
@@ -24,9 +33,10 @@ def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
     def result(status: int, fact: str) -> Result:
         facts = filter(None, [osds_down if down else "", fact])
         sentence = ", and ".join(facts)
+        remedy = record.remedy(cluster, startable(cluster, down))
         advice = f"Start {verb(len(down), 'it', 'them')}, and wait until all {total} PGs are active+clean."
         return Result(status, sentence[0].upper() + sentence[1:] + ".", cluster.located(down, "down"),
-                      cluster.cells(down, "down"), record.remedy(cluster, down), advice if down else "")
+                      cluster.cells(down, "down"), remedy, advice if remedy else "")
 
     if not osds:
         return Result(CRITICAL, "The cluster has no OSDs.")
@@ -54,6 +64,10 @@ def main(_: List[str]) -> Result:
         if not first_silent([name]):
             break
         silent.append(name)
+    if not silent and any(state & {"peering", "activating", "stale"} for state, _ in cluster.pg_states()):
+        # PGs are inactive for a moment whenever an OSD comes or goes.
+        time.sleep(PEERING_SECONDS)
+        cluster = read(STATUS, HOSTS, OSDS, RECORD)
     return decide(cluster, silent)
 
 

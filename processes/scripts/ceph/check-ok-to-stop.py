@@ -60,8 +60,8 @@ def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result
         return refusal(f"{listed(hosts)} {verb(len(hosts), 'runs', 'run')} the last {listed(last)}.", last, "",
                        "Start another one elsewhere, or stop this one yourself if nobody needs it.")
     if mds_refusal:
-        return refusal(f"CephFS cannot spare the MDS of {listed(hosts)}: {mds_refusal}", ["MDS"], "",
-                       "Start a standby MDS elsewhere, or wait until the file system has recovered.")
+        return Result(CRITICAL, f"CephFS cannot spare the MDS of {listed(hosts)}.", [("MDS", mds_refusal)],
+                      advice="Start a standby MDS elsewhere, or wait until the file system has recovered.")
     return Result(OK, f"No last manager, MDS or gateway runs on {listed(hosts)}.")
 
 

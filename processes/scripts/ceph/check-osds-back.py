@@ -14,7 +14,8 @@ MAX_PINGED = 5
 def expected(cluster: Cluster, hosts: Sequence[str]) -> List[str]:
     """Without a record, an OSD that is down and out counts as dead. A whole host of them is only late."""
     before, osds = record.of(cluster), cluster.osds()
-    own = [name for name in osds if name in cluster.daemons_on(hosts)] if hosts else list(osds)
+    scope = cluster.daemons_on(hosts) if hosts else osds
+    own = [name for name in osds if name in scope]
     if before.covers(hosts):
         dead = set(before.down)
     elif any(osds[name]["up"] for name in own):

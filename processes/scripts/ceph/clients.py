@@ -33,8 +33,10 @@ def ip(address: str) -> str:
     return re.sub(r"^(v1|v2|any):", "", address).partition("/")[0].rpartition(":")[0].strip("[]")
 
 
-def parse_watchers(text: str, up: Iterable[str]) -> List[Any]:
-    """Each OSD's JSON follows its name. One that is up and did not answer may have clients."""
+def parse_watchers(text: str, up: Sequence[str]) -> List[Any]:
+    """Each OSD's JSON follows its name, unless it is the only OSD. One that is up and did not answer may have clients."""
+    if len(up) == 1 and text.lstrip().startswith("["):
+        return list(json.loads(text))
     parts = re.split(r"^(osd\.\d+): ", text, flags=re.MULTILINE)
     answers = {osd: json.loads(answer) for osd, answer in zip(parts[1::2], parts[2::2])}
     for osd in up:

@@ -19,6 +19,7 @@ class Cluster:
     def __init__(self, answers: Mapping[str, Any], nodes: inventory.Inventory) -> None:
         self.answers = answers
         self.inventory = nodes
+        self._osds: Optional[Dict[str, Any]] = None
 
     def __getitem__(self, query: str) -> Any:
         return self.answers[query]
@@ -44,8 +45,11 @@ class Cluster:
         hosts = set(self.placement().values())
         if STATUS in self.answers:
             hosts.update(host for _, host in self.gateways())
-        if self.inventory.node(name):
-            return {host for host in hosts if self.inventory.node(host) == self.inventory.node(name)}
+        node = self.inventory.node(name)
+        if node:
+            own = (node.name, node.address)
+            near = [host for host in hosts if any(inventory.same_host(host, [each]) for each in own)]
+            return {host for host in near if self.inventory.node(host) == node}
         return set(filter(None, [inventory.same_host(name, hosts)]))
 
     def daemons_on(self, names: Iterable[str]) -> Set[str]:
@@ -65,9 +69,10 @@ class Cluster:
         """Groups daemons by the inventory's name of their host. An OSD that never started has none."""
         placement = self.placement()
         found: Dict[str, List[str]] = {}
+        names = {host: self.inventory.name(host) for host in set(placement.values())}
         for daemon in daemons:
             if daemon in placement:
-                found.setdefault(self.inventory.name(placement[daemon]), []).append(daemon)
+                found.setdefault(names[placement[daemon]], []).append(daemon)
         return found
 
     def located(self, daemons: Sequence[str], state: str) -> List[Tuple[str, str]]:
@@ -80,7 +85,9 @@ class Cluster:
         return [(node, f"{listed(own)} {state}") for node, own in self.by_node(daemons).items()]
 
     def osds(self) -> Dict[str, Any]:
-        return {f"osd.{osd['osd']}": osd for osd in self[OSDS]["osds"] if "destroyed" not in osd["state"]}
+        if self._osds is None:
+            self._osds = {f"osd.{osd['osd']}": osd for osd in self[OSDS]["osds"] if "destroyed" not in osd["state"]}
+        return self._osds
 
     def osds_down(self) -> List[str]:
         return [name for name, osd in self.osds().items() if not osd["up"]]
@@ -89,7 +96,7 @@ class Cluster:
         """Tells whether the flag is set on this very OSD, or else for the whole cluster."""
         if osd is None:
             return "noout" in self[OSDS]["flags_set"]
-        return any(f"osd.{each['osd']}" == osd and "noout" in each["state"] for each in self[OSDS]["osds"])
+        return osd in self.osds() and "noout" in self.osds()[osd]["state"]
 
     def quorum(self) -> List[str]:
         return [f"mon.{name}" for name in self[STATUS]["quorum_names"]]

@@ -88,11 +88,9 @@ class ProcessModelTest {
     private static final Set<String> OF_EARLIER_RUNBOOKS =
             Set.of("approve-restart", "approve-leave", "resolve-services");
 
-    /** The form of the template <i>Ask a person</i>. */
-    private static final String OF_EDITORS = "ask-a-person";
-
     private static final Pattern EQUALS = Pattern.compile("\\$\\{([a-z][A-Za-z]*) == '([A-Za-z_-]+)'}");
     private static final Pattern FLAGS = Pattern.compile("\\$\\{[a-z][A-Za-z]*( \\|\\| [a-z][A-Za-z]*)*}");
+    private static final Pattern HAS_ANSWER = Pattern.compile("\\$\\{not empty [a-z][A-Za-z]*}");
     private static final Pattern GENERATED_ID = Pattern.compile("_[0-9a-z]{7}$");
 
     /** The field types that work in form-js 1.8.7, the version in Tasklist 7.24. */
@@ -407,9 +405,9 @@ class ProcessModelTest {
             assertThat(element.getAttributeValueNs(CAMUNDA_NS, "formKey")).isNull();
         });
         assertThat(withForm.stream().map(element -> element.getAttributeValueNs(CAMUNDA_NS, "formRef")))
-                .as("every form is used, if not by copies of earlier runbooks or by editors")
+                .as("every form is used, if not by copies of earlier runbooks")
                 .containsAll(SCHEMAS.keySet().stream()
-                        .filter(form -> !OF_EARLIER_RUNBOOKS.contains(form) && !form.equals(OF_EDITORS))
+                        .filter(form -> !OF_EARLIER_RUNBOOKS.contains(form))
                         .toList());
     }
 
@@ -483,8 +481,10 @@ class ProcessModelTest {
             assertThat(flow.getSource()).as(flow.getId()).isInstanceOf(ExclusiveGateway.class);
             assertThat(flow.getConditionExpression().getTextContent())
                     .as(flow.getId())
-                    .satisfiesAnyOf(text -> assertThat(text).matches(EQUALS), text -> assertThat(text)
-                            .matches(FLAGS));
+                    .satisfiesAnyOf(
+                            text -> assertThat(text).matches(EQUALS),
+                            text -> assertThat(text).matches(HAS_ANSWER),
+                            text -> assertThat(text).matches(FLAGS));
         });
         assertThat(answers()).allSatisfy(flow -> assertThat(flow.getConditionExpression() == null)
                 .as(flow.getId())

@@ -50,7 +50,8 @@ class NodeSelectorTest {
 
     @Test
     void anOptionalRoleMayMatchNoNodeButTheWholeSelectorMayNot() {
-        assertThat(selected("master, optional.gateway, optional.extra", OVS)).containsExactly("ovs-m1", "ovs-m2", "ovs-e1");
+        assertThat(selected("master, optional.gateway, optional.extra", OVS))
+                .containsExactly("ovs-m1", "ovs-m2", "ovs-e1");
         assertThat(refused("optional.gateway", OVS)).contains("optional.gateway");
     }
 

@@ -67,7 +67,6 @@ final class QuestionTemplates {
                 category, key, version, name, ShippedDiagrams.documentation(task), Setting.of(task), "");
     }
 
-    /** No shipped diagram asks this. */
     private static QuestionTemplate askPerson() {
         List<Setting> settings = List.of(
                 new Setting(Binding.ATTRIBUTE, "camunda:formRef", "ask-a-person"),

@@ -42,8 +42,7 @@ record Setting(Binding binding, String name, String value) {
                 case "property" -> settings.add(new Setting(Binding.EXTENSION, name, xml.getAttribute("value")));
                 case "in" -> settings.add(inMapping(xml));
                 case "out" ->
-                    settings.add(
-                            new Setting(Binding.TAKEN_BACK, xml.getAttribute("source"), xml.getAttribute("target")));
+                    settings.add(new Setting(Binding.TAKEN_BACK, xml.getAttribute("source"), orEmpty(xml, "target")));
                 default -> throw new AssertionError("no template of ours writes " + xml.getLocalName());
             }
         }
@@ -55,6 +54,11 @@ record Setting(Binding binding, String name, String value) {
         }
         return xml.hasAttribute("source")
                 ? new Setting(Binding.COPIED_IN, xml.getAttribute("target"), xml.getAttribute("source"))
-                : new Setting(Binding.HANDED_OVER, xml.getAttribute("target"), xml.getAttribute("sourceExpression"));
+                : new Setting(Binding.HANDED_OVER, xml.getAttribute("target"), orEmpty(xml, "sourceExpression"));
+    }
+
+    /** The model reads an empty attribute as null. */
+    private static String orEmpty(DomElement xml, String attribute) {
+        return Objects.requireNonNullElse(xml.getAttribute(attribute), "");
     }
 }

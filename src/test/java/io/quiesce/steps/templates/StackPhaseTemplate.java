@@ -21,6 +21,7 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
 
     static final List<StackPhaseTemplate> ALL = List.of(
             new StackPhaseTemplate(CEPH, "ceph-open", 1, "Unset noout and start clients"),
+            new StackPhaseTemplate(CEPH, "ceph-recover-host", 1, "Wait until host has recovered"),
             new StackPhaseTemplate(CEPH, "ceph-release-host", 1, "Prepare host for maintenance"),
             new StackPhaseTemplate(CEPH, "ceph-return-host", 1, "Return host to service"),
             new StackPhaseTemplate(CEPH, "ceph-stop-clients", 1, "Stop clients and set noout"),

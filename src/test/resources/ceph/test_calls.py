@@ -1,0 +1,77 @@
+"""Runs whole scripts. Their PATH holds only a shell, `timeout` and the stand-ins that a test writes."""
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+from bed import HERE, SCRIPTS
+
+NO_KEY = "echo '[errno 13] RADOS permission denied (error connecting to the cluster)' >&2; exit 13"
+# Answers queries, keeps the record, and accepts each other change without any effect.
+CEPH = """shift 2
+case "$1 $2" in
+  "config-key set") printf %s "$4" | sed 's/"/\\\\"/g; s|.*|{"quiesce/before":"&"}|' > "$PATH/record" ;;
+  "config-key dump") cat "$PATH/record" ;;
+  "status -f") cat "$ANSWERS/status.json" ;;
+  "node ls"|"osd dump") cat "$ANSWERS/$1-$2.json" ;;
+esac"""
+
+
+class Calls(unittest.TestCase):
+    def setUp(self):
+        self.bin = pathlib.Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, str(self.bin))
+        for program in ("sh", "timeout", "cat", "sed"):
+            os.symlink(shutil.which(program), str(self.bin / program))
+        (self.bin / "record").write_text("{}")
+
+    def install(self, program, body):
+        (self.bin / program).write_text(f"#!/bin/sh\n{body}\n")
+        (self.bin / program).chmod(0o755)
+
+    def call(self, name, *arguments):
+        done = subprocess.run([sys.executable, "-BS", str(SCRIPTS / name), *arguments], stdout=subprocess.PIPE,
+                              env={"PATH": str(self.bin), "ANSWERS": str(HERE / "answers")}, universal_newlines=True)
+        return done.returncode, done.stdout
+
+    def test_a_host_without_ceph_or_without_the_key_says_not_here(self):
+        self.assertEqual(self.call("set-noout.py")[0], 69)
+        self.install("ceph", NO_KEY)
+        self.assertEqual(self.call("check-quorum.py")[0], 69)
+
+    def test_cephadm_serves_three_queries_with_one_container(self):
+        self.install("ceph", f'[ -n "$INSIDE" ] || {{ {NO_KEY}; }}\n{CEPH}')
+        self.install("cephadm", 'echo Inferring fsid >&2; echo "$1" >> "$PATH/starts"; shift 2; INSIDE=1 "$@"')
+
+        self.assertEqual(self.call("check-quorum.py")[0], 0)
+        self.assertEqual((self.bin / "starts").read_text(), "shell\n")
+
+    def test_no_quorum_is_critical(self):
+        self.install("ceph", "echo timed out >&2; exit 1")
+
+        code, out = self.call("check-quorum.py")
+
+        self.assertEqual(code, 2)
+        self.assertIn("remedy: ceph-restart\n", out)
+
+    def test_what_is_not_understood_is_unknown(self):
+        for body in ("echo HEALTH_OK", "echo '{}'", "exit 124", "exit 22"):
+            self.install("ceph", body)
+            self.assertEqual(self.call("check-health.py")[0], 3, body)
+
+    def test_a_change_that_is_accepted_and_has_no_effect_fails(self):
+        self.install("ceph", CEPH)
+
+        for call in (["set-noout.py"], ["set-host-noout.py", "gravel"]):
+            code, out = self.call(*call)
+            self.assertEqual(code, 1)
+            self.assertIn("noout is not set", out)
+
+    def test_a_daemon_that_keeps_running_fails_the_stop(self):
+        self.install("systemctl", '[ "$1" != show ] || cat "$ANSWERS/systemctl-show-cephadm.txt"')
+
+        self.assertEqual(self.call("stop-daemons.py", "osd"), (1, "osd.0 did not stop.\n"))
+        self.assertEqual(self.call("stop-daemons.py")[0], 1)

@@ -1,0 +1,130 @@
+import unittest
+
+from bed import Bed, cluster, names, record, script, text
+
+undo, units = script("undo"), script("units")
+
+
+def shut_down(bed):
+    """Does to the record and the flags what a shutdown does."""
+    bed.recorded(script("record-state").decide(bed))
+    return bed.recorded(script("set-noout").decide(bed)).noout()
+
+
+def stop_gravel(bed):
+    return bed.recorded(script("set-host-noout").decide(bed, ["gravel"])).noout(3, 4).osd(3, 4, up=0)
+
+
+class Flags(unittest.TestCase):
+    def test_the_operators_noout_stays_without_a_question(self):
+        bed = shut_down(Bed().noout().docs(max_mds=0))
+
+        self.assertEqual((undo.recorded(bed, []).describe(), undo.unrecorded(bed, []).describe()), ("", ""))
+
+    def test_a_second_shutdown_takes_nothing_of_the_first_for_the_operators(self):
+        bed = shut_down(shut_down(Bed().dead(4)).osd(0, 1, 2, up=0))
+
+        self.assertTrue(undo.recorded(bed, []).noout)
+        self.assertEqual(record.of(bed).down, ["osd.4"])
+        self.assertTrue(record.is_past_clients(bed))
+
+    def test_what_was_undone_by_hand_is_claimed_no_longer(self):
+        bed = Bed().recorded(shutdown=True, closed=True, noout=True, filesystems=["docs"]).osd(4, up=0)
+
+        before = script("record-state").decide(bed)
+
+        self.assertEqual((before.noout, before.closed, before.filesystems, before.down), (False, False, [], ["osd.4"]))
+        self.assertFalse(record.is_past_clients(bed))
+
+    def test_without_a_record_nothing_is_undone_unasked(self):
+        bed = Bed().noout().docs(max_mds=0)
+        bed[cluster.OSDS]["crush_node_flags"]["gravel"] = ["noout"]
+
+        self.assertEqual(undo.recorded(bed, []).describe(), "")
+        self.assertEqual(undo.unrecorded(bed, []), (True, [], ["docs"]))
+        self.assertEqual(undo.unrecorded(bed, ["gravel.lab.example"]).groups, ["gravel"])
+
+    def test_a_host_loses_only_quiesces_flags_even_after_two_stops(self):
+        bed = stop_gravel(stop_gravel(Bed().noout(4)))
+
+        self.assertEqual(undo.recorded(bed, ["gravel"]).groups, ["osd.3"])
+        self.assertEqual(undo.recorded(bed, ["slate"]).groups, [])
+        self.assertEqual(record.of(bed).down, [])
+
+    def test_a_skipped_host_keeps_its_flags_and_its_record(self):
+        bed = shut_down(stop_gravel(Bed(skipped="gravel")))
+
+        left = undo.remainder(record.of(bed), [], ["gravel"])
+
+        self.assertEqual(undo.recorded(bed, []), (True, [], []))
+        self.assertEqual((left.shutdown, left.hosts), (False, {"gravel": ["osd.3", "osd.4"]}))
+        self.assertFalse(undo.remainder(left, ["gravel"], []).exists())
+
+    def test_a_record_of_another_format_is_a_failure(self):
+        for value in ('{"format":2}', "[]", "x", '{"format":1,"new":1}'):
+            bed = Bed()
+            bed[cluster.RECORD][record.KEY] = value
+            self.assertRaises(script("plugin").Failure, record.of, bed)
+
+
+class Waits(unittest.TestCase):
+    def osds_left(self, bed, *hosts):
+        return names(script("check-osds-back").decide(bed, hosts))
+
+    def test_an_osd_is_awaited_unless_it_was_down_before_or_its_host_is_skipped(self):
+        self.assertEqual(self.osds_left(shut_down(Bed().osd(4, up=0)).osd(3, up=0)), ["osd.3"])
+        self.assertEqual(self.osds_left(shut_down(Bed(skipped="gravel")).osd(2, 3, 4, up=0)), ["osd.2"])
+
+    def test_without_a_record_an_osd_that_is_out_is_dead_unless_the_whole_host_is(self):
+        self.assertEqual(self.osds_left(Bed().dead(4).osd(0, up=0)), ["osd.0"])
+        self.assertEqual(self.osds_left(Bed().dead(3).dead(4).osd(0, up=0), "gravel"), ["osd.3", "osd.4"])
+
+    def test_a_skipped_monitor_is_not_awaited(self):
+        monitors = script("check-monitors-back").decide
+
+        self.assertEqual(names(monitors(Bed().without_monitor("slate"), [])), ["mon.slate"])
+        self.assertEqual(names(monitors(Bed(skipped="slate").without_monitor("slate"), [])), [])
+
+    def test_an_osd_that_has_not_started_since_the_record_is_asked_itself(self):
+        bed, doubtful = stop_gravel(Bed()).osd(3, 4, up=1), script("check-osds-back").doubtful
+
+        self.assertEqual(doubtful(bed, ["gravel"]), ["osd.3"])
+        self.assertEqual(doubtful(bed.osd(3, 4, up_from=record.of(bed).epoch + 1), ["gravel"]), [])
+
+    def test_clean_pgs_count_only_if_reported_after_their_osds_started(self):
+        reports = script("check-pgs-back").by_reports
+
+        self.assertEqual(reports(Bed()).status, 0)
+        self.assertEqual(reports(Bed().osd(3, up_from=9999)).status, 2)
+
+    def test_undersized_pgs_pass_only_while_an_osd_stays_down(self):
+        summary = script("check-pgs-back").by_summary
+
+        self.assertIsNone(summary(Bed().osd(2, up=0).pgs("active+undersized+degraded")))
+        self.assertEqual(summary(Bed().pgs("active+undersized+degraded")).status, 2)
+        self.assertEqual(summary(Bed().osd(2, up=0).pgs("undersized+peered")).status, 2)
+
+    def test_cephfs_needs_each_rank_unless_it_is_down(self):
+        cephfs = script("check-cephfs-back").decide
+
+        self.assertEqual(names(cephfs(Bed().docs(info={}))), ["CephFS docs"])
+        self.assertEqual(names(cephfs(Bed().docs(info={}, max_mds=0))), [])
+
+
+class Units(unittest.TestCase):
+    def test_names_of_packages_and_of_cephadm(self):
+        for shape in ("packages", "cephadm"):
+            found = units.parse(text(f"systemctl-show-{shape}.txt"))
+
+            self.assertLessEqual({"osd.0", "mon.basalt"}, {unit.daemon for unit in found if unit.enabled})
+            self.assertIn("mgr", [unit.kind for unit in found])
+
+    def test_only_what_ran_before_is_started(self):
+        before = record.Record(shutdown=True, down=["osd.4"], ran=["mgr.a"])
+        own = [units.Unit("", "", name, "inactive", name != "osd.5") for name in ("osd.4", "osd.40", "osd.5", "mgr.a", "mds.b")]
+
+        def started(known):
+            return [unit.daemon for unit in script("start-daemons").decide(own, script("list-daemons").decide(known, []))]
+
+        self.assertEqual(started(before), ["osd.40", "mgr.a"])
+        self.assertEqual(started(record.Record()), ["osd.4", "osd.40", "mgr.a", "mds.b"])
