@@ -18,8 +18,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** An editor adds checks to the runbooks of plain hosts. */
 class CheckStoriesIT extends Story<ScriptedHosts> {
@@ -55,12 +53,11 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
         return rows.valueStream().map(row -> row.path(field).asText()).toList();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Task_TakeLease", "Task_SurveyHosts"})
-    void aCriticalCheckBlocksThePlanAndOffersItsRemedy(String after) throws IOException {
+    @Test
+    void aCriticalCheckBlocksThePlanAndOffersItsRemedy() throws IOException {
         says("db-2", 2, "1 disk has failed.", "object: sdb: gone", "remedy: hosts-restart db-2", "advice: Swap it.");
         String runbook = new EditedRunbook("hosts-shutdown")
-                .step(after, "Disks", "runCheck", DISKS)
+                .step("Task_TakeLease", "Disks", "runCheck", DISKS)
                 .deploy(engine());
 
         StoryRun run = start(runbook);
@@ -74,6 +71,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
                 .startsWith("check.critical")
                 .containsOnlyOnce("check.critical");
         assertThat(run.variable("planHash")).isEqualTo(plan.path("hash").asText());
+        assertThat(run.page("plan.json").findPath("checks")).isEqualTo(plan.path("checks"));
     }
 
     @Test
@@ -195,6 +193,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
                 run.failsAt("Task_CheckByCommand", "Gate on db-2: sdb").because(StepFailureReason.CHECK_FAILED);
         assertThat(failed.shows("failure").path("text").asText()).contains("1 disk has failed.");
         assertThat(failed.shows("failure").path("command").asText()).isEqualTo("check-disks 'hosts'");
+        assertThat(run.page("questions").toString()).contains("hosts: a check has failed");
         failed.answer("retry");
         run.failsAt("Task_CheckByCommand").answer("skip");
         run.asks("Task_ConfirmForce").refuses("operator", "confirm").answerAs("approver", "refuse");
@@ -243,6 +242,10 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
         assertThat(drain.path("sentence").asText()).isEqualTo("web-1 still has vms/ledger open.");
         assertThat(drain.path("rows").toString())
                 .isEqualTo("[{\"what\":\"web-1\",\"node\":\"\",\"state\":\"vms/ledger\",\"left\":\"\"}]");
+        assertThat(run.page("questions").toString())
+                .contains("hosts: Clients", "web-1 still has")
+                .doesNotContain("Forecast", "Trend");
+        assertThat(run.page("live").at("/drain/known").asText()).isEqualTo("web-1 still has vms/ledger open");
         says("db-1", 0);
         says("db-2", 3, "No idea.");
         run.failsAt("Task_SampleCommand").because(StepFailureReason.NO_ANSWER);

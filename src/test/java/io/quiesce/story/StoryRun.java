@@ -212,6 +212,13 @@ final class StoryRun {
         return run.ending();
     }
 
+    /** Reads a route of the run's page, such as {@code live}. */
+    JsonNode page(String route) {
+        return new Desk(port, "operator")
+                .get("/runs/%s/%s".formatted(id(), route))
+                .body();
+    }
+
     List<String> notes() {
         return column("select text from note where root_id = ? order by no");
     }

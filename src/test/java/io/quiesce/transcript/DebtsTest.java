@@ -40,6 +40,15 @@ class DebtsTest {
     }
 
     @Test
+    void aDebtWithoutNamesHasNoEmptyName() {
+        Debt steps = new Debt(DebtKind.STEPS, 2, List.of());
+
+        debts.keep("run", steps);
+
+        assertThat(debts.of(List.of("run"))).containsEntry("run", List.of(steps));
+    }
+
+    @Test
     void anEmptyListClearsTheDebtOfThatRunOnly() {
         debts.keep("run", DebtKind.NODES_OFF, List.of("m1"));
         debts.keep("other", DebtKind.NODES_OFF, List.of("e1"));

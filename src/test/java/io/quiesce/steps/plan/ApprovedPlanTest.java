@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.lease.CheckResults;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.SampleCode;
 import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.approval.PlanRow;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.steps.plan.PlanFixtures.StopPlan;
+import io.quiesce.transcript.RunMemosInMemory;
 import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +55,31 @@ class ApprovedPlanTest {
 
         assertThat(approved.of(RUN, StopPlan.class)).isEqualTo(plan);
         planHash = "another";
+        assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
+    }
+
+    @Test
+    void theFingerprintCoversTheChecksAndIsUnchangedWithoutThem() {
+        StopPlan plan = new StopPlan("web", List.of());
+        CheckResults results =
+                new CheckResults(RunMemosInMemory.at(Clock.systemUTC()), kept.leases(), Clock.systemUTC());
+        PlanChecks checks = new PlanChecks(plans, results);
+        String plain = approved.keep(RUN, plan, LOOK, view("stop web")).hash();
+        assertThat(checks.complete(RUN)).isEmpty();
+
+        results.keep(RUN, List.of(CheckResult.of("Disks", "e1", CheckStatus.WARNING, "sda is full.")));
+        planHash = checks.complete(RUN).orElseThrow().hash();
+        assertThat(checks.complete(RUN).orElseThrow().hash())
+                .isEqualTo(planHash)
+                .isNotEqualTo(plain);
+        plans.approve(RUN, "olga");
+        assertThat(approved.of(RUN, StopPlan.class).findings())
+                .extracting(Finding::code)
+                .containsExactly("check.warning");
+
+        String altered = plans.of(RUN).orElseThrow().body().replace("sda", "sdb");
+        plans.keep(RUN, "ovs", planHash, altered, "look");
+        plans.approve(RUN, "olga");
         assertThatThrownBy(() -> approved.of(RUN, StopPlan.class)).isInstanceOf(StepRefused.class);
     }
 
