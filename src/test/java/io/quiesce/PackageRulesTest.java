@@ -251,9 +251,7 @@ class PackageRulesTest {
                         "status",
                         List.of("inventory", "lease", "plan", "runbooks", "execution"),
                         List.of(
-                                "org.camunda.bpm.engine..",
                                 "org.slf4j..",
-                                "org.springframework.beans..",
                                 "org.springframework.boot.availability..",
                                 "org.springframework.boot.context.properties..",
                                 "org.springframework.dao..",

@@ -9,6 +9,7 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.ClusterState;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -19,7 +20,7 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
     private final StatusQueue queue;
     private final ClusterStatus status;
     private final CheckResults results;
-    private final StatusRunbooks runbooks;
+    private final ReadOnlyStarts starts;
     private final Inventory inventory;
     private final StatusSettings settings;
 
@@ -27,13 +28,13 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
             StatusQueue queue,
             ClusterStatus status,
             CheckResults results,
-            StatusRunbooks runbooks,
+            ReadOnlyStarts starts,
             Inventory inventory,
             StatusSettings settings) {
         this.queue = queue;
         this.status = status;
         this.results = results;
-        this.runbooks = runbooks;
+        this.starts = starts;
         this.inventory = inventory;
         this.settings = settings;
     }
@@ -59,7 +60,7 @@ final class StateRecorder implements LockTaken, ReadOnlyRunOver {
                     .orElse("for its stack");
             checks = StatusResults.ofGenericRun(cluster, checks, own);
         }
-        checks = StatusResults.withRemediesThat(remedy -> runbooks.isDeployed(remedy.runbook()), checks);
+        checks = StatusResults.withRemediesThat(remedy -> starts.isDeployed(remedy.runbook()), checks);
         status.keep(new ClusterState(cluster, run.id(), run.lease().takenAt(), checks));
     }
 }

@@ -5,6 +5,7 @@ import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.database.TransientErrors;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Stack;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -40,7 +42,6 @@ public final class StatusRuns {
 
     private final StatusQueue queue;
     private final ClusterStatus status;
-    private final StatusRunbooks runbooks;
     private final ReadOnlyStarts starts;
     private final ReadOnlyRuns runs;
     private final Leases leases;
@@ -53,7 +54,6 @@ public final class StatusRuns {
     StatusRuns(
             StatusQueue queue,
             ClusterStatus status,
-            StatusRunbooks runbooks,
             ReadOnlyStarts starts,
             ReadOnlyRuns runs,
             Leases leases,
@@ -64,7 +64,6 @@ public final class StatusRuns {
             Clock clock) {
         this.queue = queue;
         this.status = status;
-        this.runbooks = runbooks;
         this.starts = starts;
         this.runs = runs;
         this.leases = leases;
@@ -140,7 +139,9 @@ public final class StatusRuns {
             giveUp(due, "The cluster is no longer in the inventory.");
             return;
         }
-        Optional<String> runbook = runbooks.of(cluster.get().stack());
+        Optional<String> runbook = Stream.of(cluster.get().stack().statusRunbook(), Stack.GENERIC_STATUS)
+                .filter(starts::isDeployed)
+                .findFirst();
         if (runbook.isEmpty()) {
             giveUp(
                     due,

@@ -11,6 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Stack;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Remedy;
 import io.quiesce.scenario.Desk;
@@ -136,14 +138,19 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
     @Test
     void theGenericRunbookNeverSaysThatDataIsServed() {
+        assertThat(genericState().problems())
+                .extracting(CheckResult::name, CheckResult::status)
+                .containsExactly(tuple("Storage", CheckStatus.UNKNOWN));
+
+        hosts.nodes().forEach(hosts::cutPower);
+        assertThat(genericState().service()).isEqualTo(SERVES_NO_DATA);
+    }
+
+    private ClusterState genericState() {
         time.pass(Duration.ofSeconds(1));
         runtime.startProcessInstanceByKey(Stack.GENERIC_STATUS, Map.of("cluster", "hosts", "reason", "a test"));
         settle();
-
-        assertThat(status.latest("hosts").orElseThrow().service()).isEqualTo(UNKNOWN);
-        assertThat(status.latest("hosts").orElseThrow().problems())
-                .singleElement()
-                .satisfies(problem -> assertThat(problem.name()).isEqualTo("Storage"));
+        return status.latest("hosts").orElseThrow();
     }
 
     @Test

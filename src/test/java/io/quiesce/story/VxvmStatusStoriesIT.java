@@ -2,6 +2,7 @@ package io.quiesce.story;
 
 import static io.quiesce.plan.ClusterState.Service.DEGRADED;
 import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
+import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.Caution;
@@ -49,5 +50,8 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         assertThat(state.service()).isEqualTo(DEGRADED);
         assertThat(cells(state)).containsExactly("vb-1: off");
         assertThat(state.remedy()).isEmpty();
+
+        hosts.cutPower("vb-2");
+        assertThat(checkNow().service()).isEqualTo(SERVES_NO_DATA);
     }
 }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -23,10 +24,15 @@ public final class ReadOnlyStarts {
 
     private final ObjectProvider<RuntimeService> runtime;
     private final ObjectProvider<IdentityService> identity;
+    private final ObjectProvider<RepositoryService> repository;
 
-    ReadOnlyStarts(ObjectProvider<RuntimeService> runtime, ObjectProvider<IdentityService> identity) {
+    ReadOnlyStarts(
+            ObjectProvider<RuntimeService> runtime,
+            ObjectProvider<IdentityService> identity,
+            ObjectProvider<RepositoryService> repository) {
         this.runtime = runtime;
         this.identity = identity;
+        this.repository = repository;
     }
 
     /**
@@ -44,6 +50,16 @@ public final class ReadOnlyStarts {
     /** Like {@link #planOnly}, for a status runbook. */
     public String status(String runbook, String cluster, String reason, String person) {
         return start(runbook, Map.of("cluster", cluster, "reason", reason), person);
+    }
+
+    public boolean isDeployed(String runbook) {
+        return repository
+                        .getObject()
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(runbook)
+                        .withoutTenantId()
+                        .count()
+                > 0;
     }
 
     /** The engine records the authenticated name as the starter, and asks for the rights of its groups. */

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
@@ -81,7 +82,9 @@ final class CheckHosts implements Step {
                 serving.isEmpty() ? cluster.nodeNames() : serving,
                 RestartRemedy.of(context),
                 context.inputs().getOrDefault("startNode", ""));
-        RunScope.allTargets(cluster).forEach(target -> seen.saw(target, hosts.presence(target.node())));
+        // an answer is stored as it arrives; storing it again now could hide a shutdown that a run has seen since
+        Stream.concat(hosts.off().stream(), hosts.silent().stream())
+                .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
         absent.keep(context.runId(), hosts.off(), hosts.silent());
         results.keep(context.runId(), hosts.all());
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));

@@ -5,6 +5,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
+import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.vxvm.AttributeTable;
 import io.quiesce.vxvm.AttributeTable.AttributeRow;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * {@code MonitorProcesses} and {@code PathName} (Bundled Agents Reference Guide). A database of Oracle opens its files
  * as {@code oracle} and {@code ora_…}.
  */
+@Sends(value = "hares -display", source = "Veritas InfoScale 7, hares(1M)")
 public final class GroupPrograms {
 
     private static final String PROGRAM = "hares -display -attribute Group Type MonitorProcesses PathName";

@@ -17,6 +17,7 @@ import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.steps.status.CheckMembers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ import org.springframework.stereotype.Component;
 /** Adds the runbooks and checks of Veritas Volume Manager to the steps that all stacks share. */
 @Component
 public final class VxvmSupport implements StackSupport {
-
-    static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
 
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
@@ -44,7 +43,7 @@ public final class VxvmSupport implements StackSupport {
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
             Vxvm.STACK.statusRunbook(),
             Map.of(),
-            ASSESS_RECOVERY,
+            CheckMembers.ASSESS_RECOVERY,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT));
 
     private final ObjectProvider<LeaveRecords> records;

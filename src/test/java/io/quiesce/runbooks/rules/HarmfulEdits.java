@@ -20,6 +20,10 @@ public final class HarmfulEdits {
     /** Without these steps a run only reports less, or leaves something down that the next probe shows. */
     private static final Set<String> NOT_MISSED = Set.of(
             "reportNodeStates",
+            "checkHosts",
+            "checkApplications",
+            "checkEnvironment",
+            "checkMembers",
             "writeBugReport",
             "listWhatWasTaken",
             "rearmDrain",
@@ -55,6 +59,7 @@ public final class HarmfulEdits {
     private static final Set<String> ONLY_TELL = Set.of(
             "differs",
             "healthy",
+            "hostsAnswer",
             "hostsLeftOut",
             "needsRecovery",
             "repairable",

@@ -74,7 +74,7 @@ class HarmfulEditsTest {
             entry("a step taken out: stop-virtual-machines, destroyVirtualMachines", LESS_IS_DONE),
             entry(
                     "a step taken out: open-vstorage-restart, cleanUpRun",
-                    "nothing is left there: each step before has tidied up"),
+                    "each step before tidies up, and the run names a snapshot that an abort leaves behind"),
             entry("a step taken out: open-vstorage-restart, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-shutdown, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-stop-server, renewOldPlan", LOOKS_AFRESH),

@@ -2,19 +2,25 @@ package io.quiesce.scenario.openvstorage;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.openvstorage.restart.RestartCode;
 import io.quiesce.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.plan.Caution;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import io.quiesce.scenario.ShownFindings;
+import io.quiesce.transcript.Cautions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** A restart restores the state from before the shutdown, and shows any differences to a person. */
 @Tag("matrix")
@@ -85,6 +91,48 @@ class RestartIT extends ScenarioIT {
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(startedMachines(hosts)).isEqualTo(stoppedMachines(hosts));
+    }
+
+    /** Takes the two minutes for which the restart waits for the upload. */
+    @Test
+    void unflushedDataIsFollowedUntilItIsInTheBackend(@Autowired Cautions cautions) {
+        hosts.fault("ovs-m1", "frozen-flush", Map.of());
+        Run down = approvedRun(SHUT_DOWN, LabHosts.CLUSTER);
+        down.decide("operator", "Task_DecideLongFlush", "proceed");
+        down.decide("approver", "Task_ConfirmForce", "confirm");
+        assertThat(down.end()).isEqualTo("End_EnvironmentIsOff");
+        assertThat(cautions.of(down.id()))
+                .filteredOn(Caution::isOpen)
+                .extracting(Caution::node)
+                .contains("ovs-m1");
+        assertThat(checkNow().path("state").asText()).isEqualTo("serves-no-data");
+
+        Run run = start(RESTART, Map.of("cluster", LabHosts.CLUSTER, "reason", "the power is back"));
+        ShownFindings.of(run).assertHas(RestartCode.UNFLUSHED, "ovs-m1", "up to " + ShownFindings.ANY);
+        run.approve();
+        assertThat(run.shown("Task_ReviewDifferences", "differences").asText()).contains("ovs-m1", "unflushed data");
+        assertThat(cautions.of(run.id()))
+                .filteredOn(Caution::isOpen)
+                .extracting(Caution::node)
+                .containsExactly("ovs-m1");
+        hosts.mend("ovs-m1", "frozen-flush");
+        run.decide("operator", "Task_ReviewDifferences", "retry");
+
+        assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
+        assertThat(cautions.of(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
+        assertThat(cautions.of(down.id())).noneMatch(Caution::isOpen);
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+        JsonNode state = checkNow();
+        assertThat(state.path("state").asText()).as(state.toString()).isEqualTo("serves-data");
+    }
+
+    private JsonNode checkNow() {
+        Desk desk = new Desk(port, "operator");
+        desk.post("/clusters/%s/check".formatted(LabHosts.CLUSTER), Map.of());
+        return await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofMillis(500))
+                .until(() -> desk.get("/clusters/" + LabHosts.CLUSTER).body(), state -> !state.path("checking")
+                        .asBoolean());
     }
 
     @Test

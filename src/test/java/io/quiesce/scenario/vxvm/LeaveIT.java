@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
+import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.OpenVolumeCode;
 import java.time.Duration;
 import java.util.Map;
@@ -91,7 +92,10 @@ class LeaveIT extends VxScenarioIT {
         Run leave = start(LEAVE, of("vx-3"));
         assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
                 .contains("You accept this", "(oracle, user oracle)");
-        ShownFindings.of(leave).assertHas(OpenVolumeCode.USED_BY_PROGRAMS, "pid " + ANY);
+        // the run stops oracle and collectord itself
+        ShownFindings.of(leave)
+                .assertLacks(OpenVolumeCode.USED_BY_PROGRAMS)
+                .assertHas(LeaveCode.GAB_PORTS_STAY_OPEN, ANY);
 
         leave.decide("operator", "Task_ApprovePlan", "reject");
 

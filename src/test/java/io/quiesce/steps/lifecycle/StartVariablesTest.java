@@ -107,8 +107,8 @@ class StartVariablesTest {
             }
         }
 
-        // these two stacks have no Java
-        startable.removeIf(runbook -> runbook.matches("(ceph|hosts)-.*"));
+        // these two stacks have no Java, and the generic runbook has no stack
+        startable.removeIf(runbook -> runbook.matches("(ceph|hosts|generic)-.*"));
         assertThat(RUNBOOKS.ids()).isEqualTo(startable).isNotEmpty();
     }
 

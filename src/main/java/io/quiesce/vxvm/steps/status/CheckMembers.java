@@ -1,4 +1,4 @@
-package io.quiesce.vxvm.steps;
+package io.quiesce.vxvm.steps.status;
 
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Described;
@@ -31,7 +31,9 @@ import org.springframework.stereotype.Component;
                 + "or being resynchronised. It also reports faulted service groups and open GAB ports.",
         raisesStepFailed = false)
 @Component
-final class CheckMembers implements Step {
+public final class CheckMembers implements Step {
+
+    public static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
 
     private final AbsentHosts absent;
     private final LeaveRecords records;
@@ -53,7 +55,7 @@ final class CheckMembers implements Step {
         Set<String> notPutBack = notPutBack(cluster, looks.keySet());
         List<CheckResult> found = new ArrayList<>(
                 new MembershipResults(cluster, looks, isAnySilent, notPutBack, SurveyedRejoin.REJOIN).all());
-        found.addAll(new StorageResults(cluster, looks, VxvmSupport.ASSESS_RECOVERY).all());
+        found.addAll(new StorageResults(cluster, looks, ASSESS_RECOVERY).all());
         results.keep(context.runId(), found);
         clearGabCautions(context, looks);
         return Outcome.done();
