@@ -25,7 +25,7 @@ quiesce:
           halt: systemctl stop nginx
           start: systemctl start nginx                  # must return
 
-    # Ceph. Name each host as `ceph node ls` does. Every mon host needs ceph, the admin keyring and python3.
+    # Ceph. Name each host as `ceph node ls` does. Each needs python3, and one the admin key.
     - name: ceph-east
       stack: ceph
       ssh: { user: ops, sudo: true }

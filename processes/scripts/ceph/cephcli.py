@@ -11,7 +11,14 @@ from plugin import Answer, Failure, NotHere, last_line, run
 
 TIMEOUT_SECONDS = 40
 CONTAINER_START_SECONDS = 60
-END_OF_ANSWER = re.compile(r"^@@ (\d+)\n", re.MULTILINE)
+MAX_AT_ONCE = 6
+# Prints a command's error output, exit code and output. In a pipeline they run together, and `cat` keeps their order.
+ASK = r"""exec </dev/null
+ask() {
+  answer=$({ out=$("$@" </dev/null); printf '\n@@ exit %s\n%s' "$?" "$out"; } 2>&1)
+  cat; printf '%s\n@@ end\n' "$answer"
+}"""
+ANSWER = re.compile(r"(.*?)\n@@ exit (\d+)\n(.*?)^@@ end\n", re.DOTALL | re.MULTILINE)
 NO_KEY = re.compile(r"\[errno (2|13)\]|conf_read_file|unable to find a keyring")
 
 Command = List[str]
@@ -32,26 +39,28 @@ def title(command: Command) -> str:
     return " ".join(["ceph"] + command[5:-2] if command[2] == "ceph" else command[2:])[:80]
 
 
-def send(*commands: Command) -> List[Answer]:
-    """Returns an answer for each command. The first call of a script finds the way to Ceph, and must change nothing.
+def send(*queries: Command, after: Sequence[Command] = ()) -> List[Answer]:
+    """Sends the changes in `after` in turn, then the queries side by side, and returns the answers in that order.
 
-    After exit 1 (no connection) or a timeout, the remaining commands are not sent and get that answer too.
+    The first call of a script finds the way to Ceph, and must change nothing.
     """
-    if not commands:
+    stages = [[change] for change in after]
+    stages += [list(queries[first:first + MAX_AT_ONCE]) for first in range(0, len(queries), MAX_AT_ONCE)]
+    if not stages:
         return []
-    answers = _send(_way[0], commands) if _way else _find_way(commands)
-    if answers[-1].code == 1 and "timed out" in answers[-1].err:
+    answers = _send(_way[0], stages) if _way else _find_way(stages)
+    if any(answer.code == 1 and "timed out" in answer.err for answer in answers):
         raise NoQuorum()
-    return answers + answers[-1:] * (len(commands) - len(answers))
+    return answers
 
 
-def _find_way(commands: Sequence[Command]) -> List[Answer]:
+def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
     why = "neither ceph nor cephadm is installed"
     for program, way in (("ceph", []), ("cephadm", ["cephadm", "shell", "--"])):
         if not shutil.which(program):
             continue
         try:
-            answers = _send(way, commands)
+            answers = _send(way, stages)
         except Failure as failure:
             why = str(failure)
             continue
@@ -62,19 +71,14 @@ def _find_way(commands: Sequence[Command]) -> List[Answer]:
     raise NotHere(f"This host cannot administer Ceph: {why}")
 
 
-def _send(way: Command, commands: Sequence[Command]) -> List[Answer]:
-    after = '; c=$?; echo; echo "@@ $c"; echo >&2; echo "@@ $c" >&2; case $c in 1|124) exit;; esac\n'
-    script = "".join(" ".join(map(shlex.quote, command)) + after for command in commands)
-    shell = run(way + ["sh", "-c", script], CONTAINER_START_SECONDS + sum(int(command[1]) for command in commands))
-    answers = split(shell.out, shell.err)
-    if not answers or (len(answers) < len(commands) and answers[-1].code not in (1, 124)):
+def _send(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
+    lines = [" | ".join("ask " + " ".join(map(shlex.quote, command)) for command in stage) for stage in stages]
+    seconds = sum(max(int(command[1]) for command in stage) for stage in stages)
+    shell = run(way + ["sh", "-c", "\n".join([ASK] + lines)], CONTAINER_START_SECONDS + seconds)
+    answers = [Answer(int(code), out, err) for err, code, out in ANSWER.findall(shell.out)]
+    if len(answers) != sum(map(len, stages)):
         raise Failure(f"{' '.join(way[:2]) or 'sh'} exited with {shell.code}: {last_line(shell.err)}")
     return answers
-
-
-def split(out: str, err: str) -> List[Answer]:
-    outs, errs = END_OF_ANSWER.split(out), END_OF_ANSWER.split(err)
-    return [Answer(int(code), text, error) for text, code, error in zip(outs[::2], outs[1::2], errs[::2])]
 
 
 def parsed(command: Command, answer: Answer, expected: Sequence[int] = (0,)) -> Any:

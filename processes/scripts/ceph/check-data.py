@@ -5,7 +5,7 @@ import time
 from typing import List, Sequence
 
 import record
-from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, first_silent, is_active, read
+from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, is_active, read, silent
 from plugin import CRITICAL, OK, UNKNOWN, WARNING, Result, check, verb
 
 MAX_PINGED = 3
@@ -19,10 +19,10 @@ def startable(cluster: Cluster, down: Sequence[str]) -> List[str]:
             if name in down and (osds[name]["in"] or not any(osds[each]["up"] for each in own))]
 
 
-def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
-    """`silent` are OSDs that the map has as up, and that do not answer."""
+def decide(cluster: Cluster, mute: Sequence[str]) -> Result:
+    """`mute` are OSDs that the map has as up, and that do not answer."""
     osds = cluster.osds()
-    down = [name for name in osds if name in silent or not osds[name]["up"]]
+    down = [name for name in osds if name in mute or not osds[name]["up"]]
     states = cluster.pg_states()
     total = sum(count for _, count in states)
     inactive = sum(count for state, count in states if not is_active(state))
@@ -48,7 +48,7 @@ def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
         return result(UNKNOWN, f"the manager has no report on {unknown} of {total} PGs")
     if inactive:
         return result(CRITICAL, f"{inactive} of {total} PGs {verb(inactive)} inactive")
-    if len(silent) >= MAX_PINGED:
+    if len(mute) >= MAX_PINGED:
         return result(UNKNOWN, "no OSD that was asked has answered")
     if down:
         return result(WARNING, "")
@@ -59,16 +59,14 @@ def decide(cluster: Cluster, silent: Sequence[str]) -> Result:
 
 def main(_: List[str]) -> Result:
     cluster = read(STATUS, HOSTS, OSDS, RECORD)
-    silent = []
-    for name in [name for name, osd in cluster.osds().items() if osd["up"]][:MAX_PINGED]:
-        if not first_silent([name]):
-            break
-        silent.append(name)
-    if not silent and any(state & {"peering", "activating", "stale"} for state, _ in cluster.pg_states()):
+    up = [name for name, osd in cluster.osds().items() if osd["up"]]
+    mute = silent(up[:1])
+    mute += silent(up[1:MAX_PINGED]) if mute else []
+    if not mute and any(state & {"peering", "activating", "stale"} for state, _ in cluster.pg_states()):
         # PGs are inactive for a moment whenever an OSD comes or goes.
         time.sleep(PEERING_SECONDS)
         cluster = read(STATUS, HOSTS, OSDS, RECORD)
-    return decide(cluster, silent)
+    return decide(cluster, mute)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@
 from typing import List, Sequence
 
 import record
-from cluster import HOSTS, OSDS, RECORD, Cluster, first_silent, read
+from cluster import HOSTS, OSDS, RECORD, Cluster, read, silent
 from plugin import CRITICAL, OK, Result, check, listed, verb
 
 MAX_PINGED = 5
@@ -46,9 +46,9 @@ def decide(cluster: Cluster, hosts: Sequence[str]) -> Result:
 def main(hosts: List[str]) -> Result:
     cluster = read(OSDS, HOSTS, RECORD)
     result = decide(cluster, hosts)
-    silent = first_silent(doubtful(cluster, hosts)) if result.status == OK else None
-    if silent:
-        return Result(CRITICAL, f"{silent} does not answer yet.", cluster.located([silent], "silent"))
+    left = silent(doubtful(cluster, hosts)) if result.status == OK else []
+    if left:
+        return Result(CRITICAL, f"{listed(left)} did not answer.", cluster.located(left, "silent"))
     return result
 
 

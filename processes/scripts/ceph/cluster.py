@@ -132,17 +132,17 @@ class Cluster:
 def read(*queries: str, after: Sequence[Command] = ()) -> Cluster:
     """Sends the changes in `after`, and then the queries, in one call."""
     commands = [ceph(*query.split()) for query in queries]
-    answers = send(*after, *commands)
+    answers = send(*commands, after=after)
     for change, answer in zip(after, answers):
         answer.text(title(change))
     values = [parsed(command, answer) for command, answer in zip(commands, answers[len(after):])]
     return Cluster(dict(zip(queries, values)), inventory.read())
 
 
-def first_silent(osds: Sequence[str]) -> Optional[str]:
+def silent(osds: Sequence[str]) -> List[str]:
     """Asks OSDs themselves. The OSD map keeps the last ones to stop as up, and all of them under nodown."""
     answers = send(*[ceph("tell", osd, "version", timeout_seconds=PING_SECONDS) for osd in osds])
-    return next((osd for osd, answer in zip(osds, answers) if answer.code != 0), None)
+    return [osd for osd, answer in zip(osds, answers) if answer.code != 0]
 
 
 def is_active(states: Set[str]) -> bool:
