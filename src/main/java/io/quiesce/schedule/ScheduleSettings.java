@@ -5,7 +5,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * @param enabled whether this engine follows the inventory's schedules
- * @param atOnce how many scheduled runs may be active; further ones wait for their turn
+ * @param atOnce how many scheduled plan-only runs may be active; further ones wait for their turn
  */
 @ConfigurationProperties("quiesce.schedule")
 record ScheduleSettings(@DefaultValue("true") boolean enabled, @DefaultValue("4") int atOnce) {

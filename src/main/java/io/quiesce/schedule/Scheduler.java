@@ -8,6 +8,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.inventory.Timing;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.refusals.Refusal;
@@ -109,20 +110,21 @@ public final class Scheduler {
         entries.stream()
                 .filter(entry -> !dueAt.apply(entry).isAfter(now))
                 .sorted(Comparator.comparing(dueAt))
-                .forEach(entry -> startIfFree(entry, last.getOrDefault(entry.subject(), now), now));
+                .filter(entry -> leases.of(entry.subject().cluster()).isEmpty())
+                .forEach(entry -> entry.start()
+                        .accept(() -> rows.claim(entry.subject(), last.getOrDefault(entry.subject(), now), now)));
     }
 
     private List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
         for (Cluster cluster : inventory.clusters()) {
             cluster.schedule().state().ifPresent(timing -> entries.add(state(cluster, timing)));
-        }
-        for (Cluster cluster : inventory.clusters()) {
             cluster.schedule().readiness().forEach(entry -> entries.add(readiness(cluster, entry)));
         }
         return entries;
     }
 
+    /** The requests for a cluster's state share one run, so they cannot pile up. */
     private Entry state(Cluster cluster, Timing timing) {
         return new Entry(new Subject(cluster.name(), cluster.stack().statusRunbook(), ""), timing, claim -> {
             if (claim.getAsBoolean()) {
@@ -143,6 +145,13 @@ public final class Scheduler {
     }
 
     private void startPlanOnly(Subject subject, Map<String, String> variables, BooleanSupplier claim) {
+        List<Subject> active = runs.active().stream()
+                .filter(run -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY && run.routine())
+                .map(Subject::of)
+                .toList();
+        if (active.size() >= settings.atOnce() || active.contains(subject)) {
+            return;
+        }
         try {
             ifClaimed(claim, () -> starts.planOnly(subject.runbook(), variables, Starter.SCHEDULE));
         } catch (RuntimeException problem) {
@@ -170,17 +179,5 @@ public final class Scheduler {
                 .toList();
         added.forEach(entry -> rows.add(entry.subject(), entry.timing() instanceof Timing.Every ? Instant.EPOCH : now));
         return added.isEmpty() ? known : rows.all();
-    }
-
-    private void startIfFree(Entry entry, Instant last, Instant now) {
-        List<Subject> active = runs.active().stream()
-                .filter(run -> run.lease().person().equals(Starter.SCHEDULE))
-                .map(Subject::of)
-                .toList();
-        if (active.size() < settings.atOnce()
-                && !active.contains(entry.subject())
-                && leases.of(entry.subject().cluster()).isEmpty()) {
-            entry.start().accept(() -> rows.claim(entry.subject(), last, now));
-        }
     }
 }

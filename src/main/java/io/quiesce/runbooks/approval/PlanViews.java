@@ -1,23 +1,18 @@
 package io.quiesce.runbooks.approval;
 
-import io.quiesce.basics.Json;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.PlannedActs;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
-import io.quiesce.plan.Finding;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Reads the view of a run's current plan from the database. Thread-safe. */
 @Component
 public final class PlanViews {
-
-    private static final String SUBJECT = "the plan of a run";
 
     private final Plans plans;
     private final Leases leases;
@@ -46,8 +41,7 @@ public final class PlanViews {
         if (plan.survey() == null) {
             return Optional.empty();
         }
-        Finding[] findings =
-                Json.read(SUBJECT, Json.readTree(SUBJECT, plan.body()).path("findings"), Finding[].class);
+
         List<PlanRow> steps = PlanRow.numbered(acts.getObject().actsOf(plan));
         Optional<Lease> lease = leases.ofRunIfAny(plan.runId());
         PlanView view = new PlanView(
@@ -59,7 +53,7 @@ public final class PlanViews {
                         + " its changes out of order.",
                 null,
                 steps,
-                Stream.of(findings).sorted().map(ShownFinding::of).toList(),
+                plan.findings().stream().sorted().map(ShownFinding::of).toList(),
                 null,
                 null);
         return Optional.of(StoredView.of(view, plan.hash()));
