@@ -28,7 +28,9 @@ final class ReadinessApi {
     }
 
     private List<Readiness> of(String cluster) {
-        inventory.cluster(cluster).orElseThrow(() -> RunRefused.unknown("cluster", cluster));
+        if (inventory.cluster(cluster).isEmpty()) {
+            throw RunRefused.unknown("cluster", cluster);
+        }
         return readinesses.of(cluster);
     }
 }
