@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.command.ScriptNames;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.inventory.Inventory;
@@ -60,6 +61,7 @@ class WatchedFolderIT {
     private static final String REJOIN = "vxvm-rejoin";
     private static final String CHECK = "open-vstorage-health-check";
     private static final String RESTART = "open-vstorage-restart";
+    private static final String STATUS = "ceph-status";
     private static final String STOP = "open-vstorage-stop-server";
 
     /** Watched by the application. */
@@ -329,6 +331,39 @@ class WatchedFolderIT {
 
         assertThat(active(id).getVersion()).isOne();
         assertThat(notDeployed.now()).isEmpty();
+    }
+
+    @Test
+    void aChangedScriptRedeploysItsRunbook() throws IOException {
+        String id = STATUS + "-edited";
+        String script = shippedScript();
+        write(folder, "x.bpmn", copy(STATUS, id));
+        WatchedFolder look = started();
+        String first = active(id).getDeploymentId();
+
+        write(folder, script, "# Does nothing.");
+        looks(look, 2);
+
+        assertThat(repository.getResourceAsStream(active(id).getDeploymentId(), script)).hasContent("# Does nothing.");
+        assertThat(repository.getResourceAsStream(first, script)).hasContent(Shipped.runbook(STATUS).get(script));
+    }
+
+    @Test
+    void anUploadGetsTheShippedScriptsThatItLacks() throws IOException {
+        String id = STATUS + "-uploaded";
+        Map<String, String> files = byFileName(Shipped.runbook(STATUS));
+        files.keySet().removeIf(name -> name.startsWith("scripts/"));
+        files.put(STATUS + ".bpmn", copy(STATUS, id));
+
+        var answer = rest.deploy("upload", files);
+
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        assertThat(repository.getResourceAsStream(active(id).getDeploymentId(), shippedScript()))
+                .hasContent(Shipped.runbook(STATUS).get(shippedScript()));
+    }
+
+    private static String shippedScript() {
+        return "processes/" + ScriptNames.mentionedIn(text(STATUS)).findFirst().orElseThrow();
     }
 
     private static boolean deployed(RunbookDeployments by, Runbook runbook) {
