@@ -45,6 +45,8 @@ final class NodeCommand implements Command, Launcher.Watcher {
      */
     private static final String SCRIPT_MARK = "quiesce_script=";
 
+    private static final String RECEIVES_SCRIPT = SCRIPT_MARK + "; eval ";
+
     private final LabNode node;
     private final String line;
     private final String unescapedLine;
@@ -98,7 +100,16 @@ final class NodeCommand implements Command, Launcher.Watcher {
     @Override
     public void start(ChannelSession session, Environment environment) {
         entry = node.journal().received(unescapedLine);
-        Optional<String> refusal = ForbiddenPrograms.refusal(line + "\n" + unescapedLine);
+        if (line.contains(RECEIVES_SCRIPT)) {
+            // a script's text comes as input, and not every kernel can confine it
+            input.whenEnded(script -> admit(script, environment));
+        } else {
+            admit("", environment);
+        }
+    }
+
+    private void admit(String script, Environment environment) {
+        Optional<String> refusal = ForbiddenPrograms.refusal(line + "\n" + unescapedLine + "\n" + script);
         if (refusal.isPresent()) {
             refuse(refusal.get());
             return;

@@ -1,5 +1,9 @@
 package io.quiesce.lab;
 
+import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayOutputStream;
+import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
@@ -22,6 +26,7 @@ final class StandardInput implements ChannelDataReceiver {
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private @Nullable ChannelSession channel;
     private @Nullable OutputStream sink;
+    private final CompletableFuture<String> whole = new CompletableFuture<>();
     private boolean ended;
     private boolean busy;
 
@@ -41,10 +46,18 @@ final class StandardInput implements ChannelDataReceiver {
 
     @Override
     public void close() {
+        ByteArrayOutputStream unread = new ByteArrayOutputStream();
         synchronized (this) {
             ended = true;
+            waiting.forEach(unread::writeBytes);
         }
+        whole.complete(unread.toString(StandardCharsets.UTF_8));
         proceed();
+    }
+
+    /** Hands over the whole input once the client has ended it. It must fit one SSH window. Call this before {@link #to}. */
+    void whenEnded(Consumer<String> reader) {
+        whole.thenAccept(reader);
     }
 
     /** Writes the buffered input and all further input to this pipe. */

@@ -3,6 +3,15 @@ package io.quiesce.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.OutputStream;
+import java.util.Map;
+import java.util.List;
+import java.time.Duration;
+import io.quiesce.command.Target;
+import io.quiesce.command.ScriptDelivery;
+import io.quiesce.command.ScriptCall;
+import io.quiesce.command.Command;
+import io.quiesce.command.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,6 +79,23 @@ class ConfinedScriptsIT {
         assertThat(output(line)).as("outside a script").isEqualTo("reached\n");
 
         assertThat(output(AS_SCRIPT + line)).contains("Permission denied").doesNotContain("reached");
+    }
+
+    @Test
+    void aScriptThatNamesAForbiddenProgramIsRefusedOnAnyKernel() throws IOException {
+        Script script = new Script("scripts/x.sh", "", List.of("sh"), Map.of("scripts/x.sh", "echo /nowhere/sbin/shutdown"));
+        Command sent = ScriptDelivery.plain(
+                new Target("ceph-lab", "ce-1"),
+                Command.read("x", script.name(), Duration.ofSeconds(30)).withScript(new ScriptCall(script, Map.of())));
+
+        try (Session session = client.startSession()) {
+            Session.Command command = session.exec(sent.line());
+            try (OutputStream in = command.getOutputStream()) {
+                in.write(sent.input().getBytes(StandardCharsets.UTF_8));
+            }
+
+            assertThat(command.getErrorStream()).asString(StandardCharsets.UTF_8).contains("lab: refused");
+        }
     }
 
     @Test
