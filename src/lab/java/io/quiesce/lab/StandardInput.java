@@ -1,15 +1,15 @@
 package io.quiesce.lab;
 
-import java.nio.charset.StandardCharsets;
 import java.io.ByteArrayOutputStream;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.apache.sshd.server.channel.ChannelDataReceiver;
 import org.apache.sshd.server.channel.ChannelSession;
 import org.jspecify.annotations.Nullable;

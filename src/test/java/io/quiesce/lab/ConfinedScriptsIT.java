@@ -3,20 +3,20 @@ package io.quiesce.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.OutputStream;
-import java.util.Map;
-import java.util.List;
-import java.time.Duration;
-import io.quiesce.command.Target;
-import io.quiesce.command.ScriptDelivery;
-import io.quiesce.command.ScriptCall;
 import io.quiesce.command.Command;
 import io.quiesce.command.Script;
+import io.quiesce.command.ScriptCall;
+import io.quiesce.command.ScriptDelivery;
+import io.quiesce.command.Target;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.junit.jupiter.api.AfterAll;
@@ -83,7 +83,8 @@ class ConfinedScriptsIT {
 
     @Test
     void aScriptThatNamesAForbiddenProgramIsRefusedOnAnyKernel() throws IOException {
-        Script script = new Script("scripts/x.sh", "", List.of("sh"), Map.of("scripts/x.sh", "echo /nowhere/sbin/shutdown"));
+        Script script =
+                new Script("scripts/x.sh", "", List.of("sh"), Map.of("scripts/x.sh", "echo /nowhere/sbin/shutdown"));
         Command sent = ScriptDelivery.plain(
                 new Target("ceph-lab", "ce-1"),
                 Command.read("x", script.name(), Duration.ofSeconds(30)).withScript(new ScriptCall(script, Map.of())));
@@ -94,7 +95,9 @@ class ConfinedScriptsIT {
                 in.write(sent.input().getBytes(StandardCharsets.UTF_8));
             }
 
-            assertThat(command.getErrorStream()).asString(StandardCharsets.UTF_8).contains("lab: refused");
+            assertThat(command.getErrorStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("lab: refused");
         }
     }
 

@@ -8,11 +8,11 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 
 /** A runbook whose tasks and calls are element templates and nothing else, with all that is deployed with it. */
-final class TemplateRunbook {
+public final class TemplateRunbook {
 
     private TemplateRunbook() {}
 
-    static Map<String, String> files(String id) {
+    public static Map<String, String> files(String id) {
         return WholeRunbook.of(id, Bpmn.convertToString(diagram(id)));
     }
 

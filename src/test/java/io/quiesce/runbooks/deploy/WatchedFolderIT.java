@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.command.ScriptNames;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.runbooks.EngineRest;
+import io.quiesce.runbooks.TemplateRunbook;
 import io.quiesce.runbooks.folder.FolderRefusal;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.Shipped;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +62,7 @@ class WatchedFolderIT {
     private static final String REJOIN = "vxvm-rejoin";
     private static final String CHECK = "open-vstorage-health-check";
     private static final String RESTART = "open-vstorage-restart";
-    private static final String STATUS = "ceph-status";
+    private static final String SCRIPT = "scripts/ceph/set-noout.py";
     private static final String STOP = "open-vstorage-stop-server";
 
     /** Watched by the application. */
@@ -335,35 +336,34 @@ class WatchedFolderIT {
 
     @Test
     void aChangedScriptRedeploysItsRunbook() throws IOException {
-        String id = STATUS + "-edited";
-        String script = shippedScript();
-        write(folder, "x.bpmn", copy(STATUS, id));
+        String id = "plain-watched";
+        write(folder, "x.bpmn", withShippedScript(id).get(id + ".bpmn"));
         WatchedFolder look = started();
         String first = active(id).getDeploymentId();
 
-        write(folder, script, "# Does nothing.");
+        write(folder, SCRIPT, "# Does nothing.");
         looks(look, 2);
 
-        assertThat(repository.getResourceAsStream(active(id).getDeploymentId(), script)).hasContent("# Does nothing.");
-        assertThat(repository.getResourceAsStream(first, script)).hasContent(Shipped.runbook(STATUS).get(script));
+        assertThat(scriptOf(active(id).getDeploymentId())).hasContent("# Does nothing.");
+        assertThat(scriptOf(first)).hasContent(shipped.readScripts().texts().get(SCRIPT));
     }
 
     @Test
     void anUploadGetsTheShippedScriptsThatItLacks() throws IOException {
-        String id = STATUS + "-uploaded";
-        Map<String, String> files = byFileName(Shipped.runbook(STATUS));
-        files.keySet().removeIf(name -> name.startsWith("scripts/"));
-        files.put(STATUS + ".bpmn", copy(STATUS, id));
-
-        var answer = rest.deploy("upload", files);
+        var answer = rest.deploy("upload", withShippedScript("plain-uploaded"));
 
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(repository.getResourceAsStream(active(id).getDeploymentId(), shippedScript()))
-                .hasContent(Shipped.runbook(STATUS).get(shippedScript()));
+        assertThat(scriptOf(active("plain-uploaded").getDeploymentId()))
+                .hasContent(shipped.readScripts().texts().get(SCRIPT));
     }
 
-    private static String shippedScript() {
-        return "processes/" + ScriptNames.mentionedIn(text(STATUS)).findFirst().orElseThrow();
+    /** Returns the diagrams and forms of a runbook, without the script that it names. */
+    private static Map<String, String> withShippedScript(String id) {
+        return Shipped.swapped(byFileName(TemplateRunbook.files(id)), id + ".bpmn", "systemctl stop cron", SCRIPT);
+    }
+
+    private InputStream scriptOf(String deployment) {
+        return repository.getResourceAsStream(deployment, "processes/" + SCRIPT);
     }
 
     private static boolean deployed(RunbookDeployments by, Runbook runbook) {

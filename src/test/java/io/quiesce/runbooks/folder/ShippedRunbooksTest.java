@@ -2,18 +2,18 @@ package io.quiesce.runbooks.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
-import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
-import org.camunda.bpm.model.bpmn.BpmnModelInstance;
-import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.files.DiagramText;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
+import io.quiesce.runbooks.files.SizeCheck;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaInputParameter;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,13 +44,15 @@ class ShippedRunbooksTest {
                     .forEach(input -> commands.add(input.getTextContent()));
         }
 
-        assertThat(commands).hasSizeGreaterThan(20).allSatisfy(command -> assertThat(command).hasSizeLessThanOrEqualTo(200));
+        assertThat(commands).hasSizeGreaterThan(20).allSatisfy(command -> assertThat(command)
+                .hasSizeLessThanOrEqualTo(200));
     }
 
     @Test
     void theJarHasEveryScript() throws IOException {
         assertThat(RunbookFiles.scriptsInJar().keySet())
                 .isNotEmpty()
-                .containsAll(ScriptFolder.in(Path.of("processes"), SizeCheck.ofFolder()).keySet());
+                .containsAll(ScriptFolder.in(Path.of("processes"), SizeCheck.ofFolder())
+                        .keySet());
     }
 }

@@ -43,7 +43,10 @@ class EditingIT extends DrawnScenarioIT {
         deployed(copy.get("ID"), shutdown(copy, steps, fields), story.scripts(), 200);
         Run down = start(copy.get("ID"), START);
         down.awaitTask("Task_ApprovePlan");
-        JsonNode check = new Desk(port, "operator").get("/runs/" + down.id() + "/plan.json").body().at("/checks/0");
+        JsonNode check = new Desk(port, "operator")
+                .get("/runs/" + down.id() + "/plan.json")
+                .body()
+                .at("/checks/0");
         assertThat(check.path("name").asText())
                 .isEqualTo(story.rows("4.", "ID").get(0).get(1));
         assertThat(check.path("status").asText()).as(check.toString()).isEqualTo("ok");

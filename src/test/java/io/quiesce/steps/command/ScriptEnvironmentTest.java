@@ -1,6 +1,7 @@
 package io.quiesce.steps.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quiesce.inventory.Cluster;
 import io.quiesce.steps.plan.PlanFixtures;
 import java.util.List;
