@@ -78,6 +78,14 @@ public final class LabHosts {
         return List.copyOf(power().keySet());
     }
 
+    /** The systemd services of all nodes. Each entry reads like "ceph-osd@3 running". */
+    public List<String> services() {
+        List<String> services = new ArrayList<>();
+        requireOk(anonymous.get("/lab/clusters/" + cluster)).body().findValues("services")
+                .forEach(own -> own.forEach(service -> services.add(service.asText())));
+        return services;
+    }
+
     /** Every command line a node was sent. */
     public List<String> journal(String node) {
         List<String> lines = new ArrayList<>();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.hosts.HostCode;
 import io.quiesce.steps.support.StepFailureReason;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,10 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     private static final String STOP_HOST = "ceph-stop-host";
     private static final String START_HOST = "ceph-start-host";
     private static final String LONG_WAIT = "Task_DecideLongWait";
+    private static final String COMMAND = "Task_ActByCommand";
     private static final Map<String, Object> FORGED_PLAN = Map.of("planHash", "0".repeat(64));
+    private static final int CRITICAL = 2;
+    private static final int UNKNOWN = 3;
 
     CephStoriesIT() {
         super(ScriptedCeph::new);
@@ -27,14 +29,14 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
     @Test
     void aShutdownGoesOnWithoutAClientOnlyAfterAConfirmation() {
-        hosts.fault("ce-c1", Fault.IMAGE_HELD);
+        hosts.answer("check-no-clients", CRITICAL, "One client is left.\nobject: vms/ledger on ce-c1");
         StoryRun run = start(SHUTDOWN, Map.of("drainLimit", "PT10S")).approve();
 
         run.asks(LONG_WAIT).answer("wait");
         run.asks(LONG_WAIT).answer("proceed");
         run.asks("Task_ConfirmForce").answerAs("approver", "refuse");
         run.asks(LONG_WAIT);
-        assertThat(hosts.changes()).containsExactly("halt ledger");
+        assertThat(hosts.changes()).containsExactly("run record-state", "halt ledger");
         run.force(LONG_WAIT, "proceed");
 
         run.endsAt("End_ClusterIsOff");
@@ -42,104 +44,100 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     }
 
     @Test
-    void aShutdownRetriesOneHostAndGoesOnWithoutAnother() {
-        hosts.loseCommands("ce-3", "ceph-mon@");
+    void aShutdownGoesOnWithoutAnAnswerAFlagAndAHost() {
+        hosts.answer("check-no-clients", UNKNOWN, "The monitors do not answer.");
+        hosts.answer("set-noout", 1, "The monitors do not answer.");
         hosts.fault("ce-4", Fault.IGNORES_SHUTDOWN);
         StoryRun run = start(SHUTDOWN).approve();
 
-        run.failsAt("Task_StopMonitors", "ce-3").answer("retry");
-        hosts.fixConnection("ce-3");
-        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4")
-                .because(StepFailureReason.NODE_NOT_DOWN)
-                .answer("skip");
+        run.failsAt("Task_SampleCommand").answer("retry");
+        run.failsAt("Task_SampleCommand").answer("skip");
+        run.asks("Task_ConfirmGoingOn").answerAs("approver", "confirm");
+        run.failsAt(COMMAND).answer("skip");
+        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4").because(StepFailureReason.NODE_NOT_DOWN).answer("skip");
 
         run.endsAt("End_ClusterIsOff");
-        assertThat(run.ending()).contains("1 node");
+        assertThat(run.ending()).contains("1 node", "2 steps");
         assertThat(hosts.off()).containsExactly("ce-1", "ce-2", "ce-3");
-        assertThat(hosts.changes("set")).containsExactly("noout");
-        assertThat(hosts.changes("stop")).hasSize(10);
-    }
-
-    /** Ceph answers no query without a majority of monitors, but a power failure may still force a shutdown. */
-    @Test
-    void twoPeopleTakeDownAClusterWithoutAMajority() {
-        List.of("ce-1", "ce-2").forEach(hosts::stopMonitor);
-        StoryRun run = start(SHUTDOWN).approve();
-
-        for (int wait = 0; wait < 2; wait++) {
-            run.failsAt("Task_SampleCommand").answer("skip");
-            run.asks("Task_ConfirmGoingOn").answerAs("approver", "confirm");
-        }
-        run.failsAt("Task_ActByCommand").answer("skip");
-        run.failsAt("Task_ActByCommand").answer("skip");
-
-        run.endsAt("End_ClusterIsOff");
-        assertThat(run.ending()).contains("4 steps");
-        assertThat(hosts.off()).isEqualTo(ScriptedCeph.SERVERS);
     }
 
     @Test
     void waitingSendsNoCommandAgainButARetryDoes() {
-        hosts.fault("ce-1", Fault.FLAGS_DENIED);
+        hosts.answer("set-noout", 1, "access denied");
         StoryRun run = start(SHUTDOWN).approve();
-        run.failsAt("Task_ActByCommand", "ce-1");
-        hosts.fix("ce-1", Fault.FLAGS_DENIED);
+        run.failsAt(COMMAND, "ce-1");
+        hosts.fix("set-noout");
 
-        run.failsAt("Task_ActByCommand").answer("wait");
-        StoryRun.Question again = run.failsAt("Task_ActByCommand");
-        assertThat(hosts.changes("set")).isEmpty();
+        run.failsAt(COMMAND).answer("wait");
+        StoryRun.Question again = run.failsAt(COMMAND);
+        assertThat(hosts.changes("run")).doesNotContain("set-noout");
         again.answer("retry");
 
         run.endsAt("End_ClusterIsOff");
-        assertThat(hosts.changes("set")).containsExactly("noout");
+        assertThat(hosts.changes("run")).containsOnlyOnce("set-noout");
     }
 
-    @Test
-    void aRestartStartsServicesThatAnAbandonedShutdownStopped() {
-        ScriptedCeph.MONITORS.forEach(node -> hosts.fault(node, Fault.ODD_OUTPUT));
-        hosts.loseCommands("ce-3", "ceph-mon@");
-        StoryRun shutdown = start(SHUTDOWN).approve();
-        shutdown.failsAt("Task_SampleCommand", "ce-1", "ce-2", "ce-3").answer("retry");
-        ScriptedCeph.MONITORS.forEach(node -> hosts.fix(node, Fault.ODD_OUTPUT));
-        shutdown.failsAt("Task_StopMonitors", "ce-3").answer("abandon");
-        shutdown.endsAt("End_ShutdownAbandoned");
+    @ParameterizedTest
+    @CsvSource({
+        "ceph-shutdown, record-state, End_ShutdownAbandoned",
+        "ceph-shutdown, stop-daemons, End_ShutdownAbandoned",
+        "ceph-stop-host, set-host-noout, End_StopAbandoned",
+        "ceph-restart, list-daemons, End_RestartAbandoned",
+        "ceph-restart, restore, End_RestartAbandoned",
+        "ceph-start-host, list-daemons, End_StartAbandoned",
+        "ceph-start-host, restore, End_StartAbandoned"
+    })
+    void nothingChangesAfterAFailedScriptIsAbandoned(String runbook, String script, String end) {
+        hosts.answer(script, 1, "access denied");
+        StoryRun run = startOn(runbook, "ce-1").approve();
+        StoryRun.Question failure = run.failsAt(COMMAND);
+        int changes = hosts.changes().size();
+
+        failure.answer("abandon");
+
+        run.endsAt(end);
+        assertThat(hosts.changes()).hasSize(changes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"check-ok-to-stop, Task_AskWhetherItMayStop", "check-stopped, Task_Stopped"})
+    void aHostStaysOnWhileAGateIsShut(String script, String gate) {
+        StoryRun run = startOn(STOP_HOST, "ce-1");
+        run.asks("Task_ApprovePlan");
+        hosts.answer(script, CRITICAL, "It is not safe.");
+
+        run.approve().failsAt(gate).refuses("operator", "skip").answer("abandon");
+
+        run.endsAt("End_StopAbandoned");
         assertThat(hosts.off()).isEmpty();
-        assertThat(hosts.changes("stop")).hasSize(9).doesNotContain("mon@ce-3");
-
-        start(RESTART).approve().endsAt("End_ClusterIsBack");
-
-        assertThat(hosts.changes("unset")).containsExactly("noout");
-        assertThat(hosts.isWhole()).isTrue();
     }
 
     @Test
-    void aShutdownThatCannotHaltItsApplicationChangesNothing() {
-        hosts.loseCommands("ce-c1", "ledger");
+    void aShutdownThatCannotHaltItsApplicationStopsNoDaemon() {
+        hosts.fault("ce-c1", Fault.APPLICATION_DOES_NOT_STOP);
         StoryRun run = start(SHUTDOWN).approve();
 
         run.failsAt("Task_HaltApplications").answer("abandon");
 
         run.endsAt("End_ShutdownAbandoned");
-        assertThat(hosts.changes()).isEmpty();
+        assertThat(hosts.changes()).containsExactly("run record-state");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "ceph-restart, abandon, End_RestartAbandoned",
-        "ceph-restart, skip, End_ClusterIsBack",
-        "ceph-start-host, abandon, End_StartAbandoned",
-        "ceph-start-host, skip, End_HostIsBack"
-    })
-    void anApplicationStaysHaltedUntilARunHasStartedIt(String runbook, String choice, String end) {
-        hosts.fault("ce-c1", Fault.IMAGE_HELD);
+    @CsvSource({"ceph-restart, End_RestartAbandoned, End_ClusterIsBack", "ceph-start-host, End_StartAbandoned, End_HostIsBack"})
+    void anApplicationStaysHaltedUntilARunHasStartedIt(String runbook, String abandoned, String done) {
+        hosts.answer("check-no-clients", CRITICAL, "One client is left.");
         StoryRun shutdown = start(SHUTDOWN, Map.of("drainLimit", "PT10S")).approve();
         shutdown.asks(LONG_WAIT).answer("abandon");
         shutdown.endsAt("End_ShutdownAbandoned");
 
         hosts.loseCommands("ce-c1", "ledger");
-        StoryRun failing = startOn(runbook, "ce-c1").approve();
-        failing.failsAt("Task_StartApplications").answer(choice);
-        failing.endsAt(end);
+        StoryRun first = startOn(runbook, "ce-c1").approve();
+        first.failsAt("Task_StartApplications").answer("abandon");
+        first.endsAt(abandoned);
+        StoryRun second = startOn(runbook, "ce-c1").approve();
+        second.failsAt("Task_StartApplications").answer("skip");
+        second.endsAt(done);
         assertThat(hosts.changes("start")).isEmpty();
 
         hosts.fixConnection("ce-c1");
@@ -147,25 +145,37 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         assertThat(hosts.changes("start")).containsExactly("ledger");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "ceph-restart, yes, End_ClusterIsBack",
+        "ceph-restart, no, End_ClusterIsBack",
+        "ceph-start-host, yes, End_HostIsBack"
+    })
+    void aFlagWithoutARecordIsUnsetOnlyIfAPersonSaysSo(String runbook, String choice, String end) {
+        hosts.answer("restore", 0, "{\"unrecorded\": \"noout\"}");
+        StoryRun run = startOn(runbook, "ce-1").approve();
+
+        run.asks("Task_DecideUnrecorded").answer(choice);
+
+        run.endsAt(end);
+        assertThat(hosts.changes("run").contains("restore-unrecorded")).isEqualTo(choice.equals("yes"));
+    }
+
     @Test
-    void aRestartGoesOnWithoutAHostThatStaysOff() {
+    void aRestartIsAbandonedOrGoesOnWithoutAHostThatStaysOff() {
         ScriptedCeph.SERVERS.forEach(hosts::cutPower);
         hosts.fault("ce-4", Fault.BMC_DEAD);
         StoryRun first = start(RESTART).approve();
         first.failsAt("Task_SwitchOnHosts", "ce-4").answer("abandon");
         first.endsAt("End_RestartAbandoned");
 
-        StoryRun run = start(RESTART, Map.of("drainLimit", "PT10S"));
+        StoryRun run = start(RESTART);
         time.pass(PLAN_AGES);
         run.approve().failsAt("Task_SwitchOnHosts", "ce-4").answer("skip");
-        // the wait for the OSDs, then the one for the placement groups
-        run.force(LONG_WAIT, "proceed");
-        run.force(LONG_WAIT, "proceed");
 
         run.endsAt("End_ClusterIsBack");
-        assertThat(run.ending()).contains("1 node", "2 steps");
+        assertThat(run.ending()).contains("1 node");
         assertThat(hosts.off()).containsExactly("ce-4");
-        assertThat(hosts.changes("unset")).containsExactly("noout");
     }
 
     @Test
@@ -175,13 +185,8 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.asks("Task_ApprovePlan");
         run.write(FORGED_PLAN);
 
-        run.approve()
-                .failsAt("Task_SwitchOnHosts")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("skip");
-        run.failsAt("Task_SwitchOnHosts")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("abandon");
+        run.approve().failsAt("Task_SwitchOnHosts").because(StepFailureReason.PLAN_ALTERED).answer("skip");
+        run.failsAt("Task_SwitchOnHosts").because(StepFailureReason.PLAN_ALTERED).answer("abandon");
 
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).isEmpty();
@@ -189,38 +194,31 @@ class CephStoriesIT extends Story<ScriptedCeph> {
 
     @Test
     void noOsdIsStartedOnceThePlanIsNotTheApprovedOne() {
-        ScriptedCeph.MONITORS.forEach(node -> hosts.fault(node, Fault.ODD_OUTPUT));
+        hosts.answer("check-monitors-back", CRITICAL, "The monitors have no quorum.");
         StoryRun run = start(RESTART, Map.of("drainLimit", "PT10S")).approve();
         run.asks(LONG_WAIT);
+        int changes = hosts.changes().size();
 
         run.write(FORGED_PLAN);
-        ScriptedCeph.MONITORS.forEach(node -> hosts.fix(node, Fault.ODD_OUTPUT));
+        hosts.fix("check-monitors-back");
 
-        run.failsAt("Task_SampleCommand")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("abandon");
+        run.failsAt("Task_SampleCommand").because(StepFailureReason.PLAN_ALTERED).answer("abandon");
         run.endsAt("End_RestartAbandoned");
-        assertThat(run.column("select step from command where root_id = ?"))
-                .contains("Task_StartMonitors")
-                .doesNotContain("Task_StartOsds");
+        assertThat(hosts.changes()).hasSize(changes);
     }
 
     @Test
     void aCommandThatIsBeingRetriedStopsOnceThePlanIsNotTheApprovedOne() {
-        hosts.stopMonitor("ce-3");
-        hosts.loseCommands("ce-3", "ceph.target");
+        hosts.loseCommands("ce-3", "start-daemons");
         StoryRun run = start(RESTART).approve();
-        run.until("a try", () -> run.column("select step from command where root_id = ?")
-                .contains("Task_StartMonitors"));
+        run.until("a try", () -> hosts.changes().size() == 2);
 
         run.write(FORGED_PLAN);
         hosts.fixConnection("ce-3");
 
-        run.failsAt("Task_StartMonitors")
-                .because(StepFailureReason.PLAN_ALTERED)
-                .answer("abandon");
+        run.failsAt(COMMAND).because(StepFailureReason.PLAN_ALTERED).answer("abandon");
         run.endsAt("End_RestartAbandoned");
-        assertThat(hosts.isWhole()).isFalse();
+        assertThat(hosts.changes()).hasSize(2);
     }
 
     @ParameterizedTest
@@ -239,54 +237,24 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         assertThat(hosts.changes()).isEmpty();
     }
 
-    @Test
-    void aRestartUndoesAShutdownAbortedWithAllServicesStopped() {
-        ScriptedCeph.SERVERS.forEach(node -> hosts.fault(node, Fault.IGNORES_SHUTDOWN));
-        StoryRun shutdown = start(SHUTDOWN).approve();
-        shutdown.until("four shutdowns", () -> hosts.changes("shutdown").size() == 4);
-        shutdown.abort();
-        shutdown.endsAt("End_ShutdownAborted");
-        assertThat(hosts.changes("stop")).hasSize(10);
-        assertThat(shutdown.notes()).contains("ce-4 is up").anyMatch(note -> note.startsWith("Nothing takes back"));
+    @ParameterizedTest
+    @CsvSource({
+        "ceph-shutdown, stop-daemons, End_ShutdownAborted",
+        "ceph-stop-host, fail-over-manager, End_StopAborted",
+        "ceph-restart, restore, End_RestartAborted",
+        "ceph-start-host, restore, End_StartAborted"
+    })
+    void anAbortPutsNothingBackAndSaysSo(String runbook, String script, String end) {
+        hosts.answer(script, 1, "access denied");
+        StoryRun run = startOn(runbook, "ce-1").approve();
+        run.failsAt(COMMAND);
+        int changes = hosts.changes().size();
 
-        hosts.fault("ce-4", Fault.OSD_STAYS_DOWN);
-        StoryRun restart = start(RESTART, Map.of("drainLimit", "PT10S")).approve();
-        restart.asks(LONG_WAIT);
-        restart.abort();
-        restart.endsAt("End_RestartAborted");
-        assertThat(hosts.changes("unset")).isEmpty();
+        run.abort();
 
-        hosts.fix("ce-4", Fault.OSD_STAYS_DOWN);
-        start(RESTART).approve().endsAt("End_ClusterIsBack");
-        assertThat(hosts.changes("unset")).containsExactly("noout");
-        assertThat(hosts.isWhole()).isTrue();
-    }
-
-    @Test
-    void aHostThatStayedOnIsTakenBackAfterAbandonedRuns() {
-        hosts.fault("ce-1", Fault.IGNORES_SHUTDOWN);
-        StoryRun first = startOn(STOP_HOST, "ce-1").approve();
-        first.failsAt("Task_WaitUntilHostsAreOff", "ce-1")
-                .because(StepFailureReason.NODE_NOT_DOWN)
-                .answer("abandon");
-        first.endsAt("End_StopAbandoned");
-        StoryRun second = startOn(STOP_HOST, "ce-1").approve();
-        second.until("a second shutdown", () -> hosts.changes("shutdown").size() == 2);
-        second.abort();
-        second.endsAt("End_StopAborted");
-        assertThat(hosts.changes("stop")).containsExactly("osd@ce-1", "mgr@ce-1", "mon@ce-1");
-
-        hosts.fault("ce-1", Fault.OSD_STAYS_DOWN);
-        StoryRun start = startOn(START_HOST, "ce-1").approve();
-        start.asks(LONG_WAIT);
-        start.abort();
-        start.endsAt("End_StartAborted");
-        assertThat(hosts.changes("unset")).isEmpty();
-
-        hosts.fix("ce-1", Fault.OSD_STAYS_DOWN);
-        startOn(START_HOST, "ce-1").approve().endsAt("End_HostIsBack");
-        assertThat(hosts.changes("unset")).containsExactly("noout ce-1");
-        assertThat(hosts.isWhole()).isTrue();
+        run.endsAt(end);
+        assertThat(hosts.changes()).hasSize(changes);
+        assertThat(run.notes()).contains("ce-1 is up").anyMatch(note -> note.startsWith("Nothing takes back"));
     }
 
     /** Starts a runbook, and names the node if the runbook is about one host. */

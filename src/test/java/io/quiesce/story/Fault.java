@@ -14,16 +14,6 @@ enum Fault {
     CLOCK_SKEW,
     APPLICATION_DOES_NOT_STOP,
 
-    // Ceph
-
-    /** The client keeps its RBD image open after its application has stopped. */
-    IMAGE_HELD,
-    OSD_STAYS_DOWN,
-    /** Ceph refuses to set noout. */
-    FLAGS_DENIED,
-    /** Each call of {@code ceph} on the node crashes. */
-    ODD_OUTPUT,
-
     // Open vStorage
 
     /** The guests of the node ignore the request to shut down. */

@@ -84,6 +84,14 @@ class PostgreSqlTest {
     }
 
     @Test
+    void theMainTargetStartsWhatIsEnabled() {
+        lab.on("db-1", "systemctl stop cron ledger; systemctl disable cron");
+
+        assertThat(lab.output("db-1", "systemctl start multi-user.target; systemctl is-active cron ledger"))
+                .isEqualTo("inactive\nactive\n");
+    }
+
+    @Test
     void aServiceThatWillNotStopGoesOn() {
         lab.faults("db-1", "{\"service-will-not-stop\": {\"service\": \"ledger\"}}");
 

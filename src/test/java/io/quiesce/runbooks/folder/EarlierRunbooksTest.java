@@ -25,6 +25,7 @@ class EarlierRunbooksTest {
 
     @ParameterizedTest
     @MethodSource("runbooks")
+    @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
     void passEveryRuleWithThePhasesOfToday(String runbook) {
         assertThat(Shipped.broken(Shipped.earlier(runbook))).isEmpty();
     }

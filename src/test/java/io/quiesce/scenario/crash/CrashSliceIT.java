@@ -61,7 +61,6 @@ class CrashSliceIT {
     void anEngineThatIsKilledAtTheChangesOfCephAndPlainHostsMakesEachOnce() {
         Set<String> changing = Set.of(
                 "ceph-shutdown/run-command/Task_ActByCommand",
-                "ceph-shutdown/ceph-stop-services/Task_StopOsds",
                 "hosts-shutdown/stop-applications/Task_HaltApplications",
                 "hosts-shutdown/shut-down-hosts/Task_ShutDownHosts");
         Plan plan = new Plan("ANSWERED", 0, changing, changing, false, 0, Store.H2, 0);

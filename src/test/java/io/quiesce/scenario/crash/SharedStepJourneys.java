@@ -20,7 +20,6 @@ final class SharedStepJourneys {
 
     private static final Map<String, Object> WHOLE = Map.of("drainLimit", "PT2S");
     private static final Map<String, Object> OSD_HOST = Map.of("node", "ce-4", "drainLimit", "PT2S");
-    private static final Map<String, Object> CLIENT = Map.of("node", "ce-c1");
 
     private static final Map<String, List<Answer>> PATIENT =
             Map.of("Task_ApprovePlan", one("approve"), "Task_DecideLongWait", one("wait"));
@@ -36,8 +35,8 @@ final class SharedStepJourneys {
                     CEPH,
                     List.of(
                             aborted("ceph-stop-host", OSD_HOST, "End_StopAborted"),
-                            abandoned("ceph-stop-host", CLIENT, "End_StopAbandoned", "ce-c1", "ignores-shutdown"),
-                            done("ceph-stop-host", OSD_HOST, "End_HostIsOff", mend("ce-c1", "ignores-shutdown")),
+                            abandoned("ceph-stop-host", OSD_HOST, "End_StopAbandoned", "ce-4", "ignores-shutdown"),
+                            done("ceph-stop-host", OSD_HOST, "End_HostIsOff", mend("ce-4", "ignores-shutdown")),
                             aborted("ceph-start-host", OSD_HOST, "End_StartAborted"),
                             abandoned("ceph-start-host", OSD_HOST, "End_StartAbandoned", "ce-4", "bmc-dead"),
                             done("ceph-start-host", OSD_HOST, "End_HostIsBack", mend("ce-4", "bmc-dead")),

@@ -100,7 +100,7 @@ class UpgradeFromFormat2IT {
 
     /** The stored plan lists neither the waits nor the read-only commands that are still to come. */
     @Test
-    void aWaitUntilEndsAndTheRestOfTheApprovedCommandsFollow() {
+    void aWaitUntilEndsAndTheRestartOfTodayUndoesTheShutdown() {
         LabHosts hosts = upgrade.hosts(CEPH);
         Run run = upgrade.earlierRun(CEPH);
 
@@ -110,5 +110,13 @@ class UpgradeFromFormat2IT {
         assertThat(hosts.objectsOf("flag set")).containsExactly("noout");
         assertThat(hosts.objectsOf("service stopped")).doesNotHaveDuplicates();
         assertThat(hosts.off()).containsExactly("ce-1", "ce-2", "ce-3", "ce-4");
+
+        Run restart = Run.start(upgrade.port(), "ceph-restart", Map.of("cluster", CEPH, "reason", "power is back"));
+        restart.approve();
+        restart.decide("operator", "Task_DecideUnrecorded", "yes");
+
+        assertThat(restart.end()).isEqualTo("End_ClusterIsBack");
+        assertThat(hosts.objectsOf("flag unset")).containsExactly("noout");
+        assertThat(hosts.objectsOf("service started")).contains("ledger");
     }
 }

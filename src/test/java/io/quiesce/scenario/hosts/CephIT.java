@@ -2,13 +2,18 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Run;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.camunda.bpm.model.bpmn.Bpmn;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of Ceph goes down and comes back by diagrams alone. */
+/** A Ceph cluster goes down and comes back by diagrams and scripts alone. */
 class CephIT extends CephScenarioIT {
 
     @Test
@@ -28,38 +33,93 @@ class CephIT extends CephScenarioIT {
         assertWhole();
     }
 
+    @Tag("matrix")
     @Test
-    void oneHostGoesAndComesBackAndMeanwhileNoOtherMayGo() {
+    void theSecondOfThreeMonitorsIsBlockedAndItsRemedyStartsTheFirst() {
+        hosts.fault("ce-1", "full-domain-name", Map.of());
+        List.of("ce-2", "ce-3").forEach(node -> hosts.fault(node, "only-admin-key", Map.of()));
         assertEnd(approved("ceph-stop-host", of("ce-1")), "End_HostIsOff");
         assertThat(hosts.off()).containsExactly("ce-1");
-        assertThat(happened("host flag set")).containsExactly("noout ce-1");
         assertThat(happened("manager failed")).containsExactly("ce-1");
 
-        Run second = approved("ceph-stop-host", of("ce-2"));
-        assertThat(second.shown("Task_ResolveFailure", "failure").toString())
-                .contains("unsafe to stop osd(s) at this time (5 PGs are or would become offline)");
-        second.decide("operator", "Task_ResolveFailure", "abandon");
-        assertEnd(second, "End_StopAbandoned");
-        assertThat(hosts.off()).as("nothing was touched").containsExactly("ce-1");
-        assertThat(happened("host flag set")).containsExactly("noout ce-1");
+        Run second = start("ceph-stop-host", of("ce-2"));
 
-        assertEnd(approved("ceph-start-host", of("ce-1")), "End_HostIsBack");
+        assertThat(second.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve")).status()).isBetween(400, 499);
+        JsonNode plan = page(second).path("plan");
+        assertThat(plan.path("blocked").asBoolean()).isTrue();
+        assertThat(plan.at("/remedies/0/button/label").asText()).isEqualTo("Start ce-1");
+        second.decide("operator", "Task_ApprovePlan", "reject");
+        assertEnd(second, "End_PlanWasRejected");
 
-        assertThat(happened("host flag unset")).containsExactly("noout ce-1");
+        Run remedy = press(plan.at("/remedies/0/button"));
+        remedy.approve();
+
+        assertEnd(remedy, "End_HostIsBack");
+        assertThat(happened("host flag set")).containsExactly("noout osd.0");
+        assertThat(happened("host flag unset")).containsExactly("noout osd.0");
         assertThat(happened("image closed")).as("the client worked on").isEmpty();
         assertWhole();
     }
 
     @Tag("matrix")
     @Test
-    void theShutdownWaitsForAClientThatDoesNotLetGo() {
-        hosts.fault("ce-c1", "image-held", Map.of());
-        Run run = approved("ceph-shutdown", WHOLE);
+    void aShutdownWaitsForAClientAndTheRestartKeepsAFlagAndADeadOsd() {
+        hosts.fault("ce-4", "osd-dead", Map.of());
+        hosts.fault("ce-3", "cephfs", Map.of("ranks", 5));
+        hosts.fault("ce-c1", "cephfs-client", Map.of());
+        hosts.fault("ce-2", "only-admin-key", Map.of());
+        awaitOutput("ce-2", "ceph osd set noout; ceph mds stat", "5 up:active");
+        Run shutdown = approved("ceph-shutdown", WHOLE);
 
-        assertThat(run.shown("Task_DecideLongWait", "drain").toString()).contains("10.79.0.15:0 uses rbd_header.");
+        assertThat(shutdown.shown("Task_DecideLongWait", "drain").toString()).contains("CephFS share on ce-c1");
         assertThat(happened("service stopped")).containsExactly("ledger");
-        hosts.mend("ce-c1", "image-held");
+        hosts.mend("ce-c1", "cephfs-client");
+        assertEnd(shutdown, "End_ClusterIsOff");
+        assertThat(happened("file system down")).containsExactly("share");
 
-        assertEnd(run, "End_ClusterIsOff");
+        assertEnd(approved("ceph-restart", WHOLE), "End_ClusterIsBack");
+
+        assertThat(happened("flag unset")).isEmpty();
+        assertThat(byHand("ce-2", "ceph health; ceph osd stat")).contains("noout flag(s) set", "4 up", "4 in");
+        assertThat(happened("service started")).contains("ledger").doesNotContain("ceph-osd@4");
+        awaitOutput("ce-2", "ceph mds stat", "5 up:active");
+    }
+
+    @Tag("matrix")
+    @Test
+    void aMonitorHostThatStaysOffIsAskedAboutOnce() {
+        assertEnd(approved("ceph-shutdown", WHOLE), "End_ClusterIsOff");
+        hosts.fault("ce-1", "bmc-dead", Map.of());
+        Run restart = approved("ceph-restart", WHOLE);
+
+        restart.resolveFailure("ce-1", "skip");
+
+        assertEnd(restart, "End_ClusterIsBack");
+        assertThat(hosts.off()).containsExactly("ce-1");
+        awaitOutput("ce-2", "rbd status vms/ledger", "watcher=10.79.0.15");
+    }
+
+    @Tag("matrix")
+    @Test
+    void copiesOfTheReleasedRunbooksWorkWithThePhasesOfToday() throws IOException {
+        assertEnd(approved(releasedCopy("ceph-stop-host"), of("ce-4")), "End_HostIsOff");
+        assertEnd(approved(releasedCopy("ceph-start-host"), of("ce-4")), "End_HostIsBack");
+        assertThat(happened("host flag unset")).containsExactly("noout osd.3", "noout osd.4");
+
+        assertEnd(approved(releasedCopy("ceph-shutdown"), WHOLE), "End_ClusterIsOff");
+        assertThat(hosts.off()).containsExactly("ce-1", "ce-2", "ce-3", "ce-4");
+        assertEnd(approved(releasedCopy("ceph-restart"), WHOLE), "End_ClusterIsBack");
+
+        assertThat(happened("flag unset")).containsExactly("noout");
+        assertWhole();
+    }
+
+    /** Deploys a copy of a released runbook, and returns its id. */
+    private String releasedCopy(String runbook) throws IOException {
+        BpmnModelInstance diagram = Bpmn.readModelFromFile(Path.of("src/test/resources/previous-release/processes", runbook + ".bpmn20.xml").toFile());
+        String copy = runbook + "-ours";
+        diagram.getModelElementById(runbook).setAttributeValue("id", copy);
+        deployed(copy, diagram, 200);
+        return copy;
     }
 }
