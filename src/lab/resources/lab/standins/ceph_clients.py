@@ -62,5 +62,5 @@ def sessions(now):
     manager = now.saved["manager"]["active"]
     if now.manager_answers():
         found.append((manager, manager, client_on(manager, 6)))
-    return [{"id": each["client"], "state": "open", "num_caps": 1, "inst": "client.%d v1:%s" % (each["client"], each["address"]),
+    return [{"id": each["client"], "state": "open", "num_caps": 1, "inst": "client.%d %s" % (each["client"], each["address"]),
              "client_metadata": {"entity_id": entity, "hostname": node_state.host_name(node), "root": "/"}} for node, entity, each in found]

@@ -97,14 +97,10 @@ final class Launcher implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts a command whose three pipes the caller has already opened. Returns the id for {@link #signal}.
-     *
-     * @param confined whether the kernel keeps the command from the machine's programs and files
-     */
+    /** Starts a command whose three pipes the caller has already opened. Returns the id for {@link #signal}. */
     long start(
             List<String> command,
-            boolean confined,
+            Confinement confinement,
             Map<String, String> environment,
             Path directory,
             List<Path> pipes,
@@ -112,7 +108,7 @@ final class Launcher implements AutoCloseable {
         long id = ids.incrementAndGet();
         watchers.put(id, watcher);
         ObjectNode job = JSON.createObjectNode().put("id", id).put("cwd", directory.toString());
-        job.putPOJO("argv", command).putPOJO("env", environment).put("confined", confined);
+        job.putPOJO("argv", command).putPOJO("env", environment).put("confinement", confinement.name());
         job.put("in", pipes.get(0).toString());
         job.put("out", pipes.get(1).toString());
         job.put("err", pipes.get(2).toString());

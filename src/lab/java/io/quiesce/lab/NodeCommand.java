@@ -39,14 +39,6 @@ final class NodeCommand implements Command, Launcher.Watcher {
     /** Debian's PostgreSQL folder. It is cut from commands, so that the node's programs run, not this machine's. */
     private static final String OUT_OF_PATH = "/usr/lib/postgresql/15/bin/";
 
-    /**
-     * Marks a command that runs a script. Other commands are not confined: after a restart of the lab, {@code ps} could
-     * no longer find those that still run.
-     */
-    private static final String SCRIPT_MARK = "quiesce_script=";
-
-    private static final String RECEIVES_SCRIPT = SCRIPT_MARK + "; eval ";
-
     private final LabNode node;
     private final String line;
     private final String unescapedLine;
@@ -100,7 +92,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
     @Override
     public void start(ChannelSession session, Environment environment) {
         entry = node.journal().received(unescapedLine);
-        if (line.contains(RECEIVES_SCRIPT)) {
+        if (Confinement.of(unescapedLine) != Confinement.NONE) {
             // a script's text comes as input, and not every kernel can confine it
             input.whenEnded(script -> admit(script, environment));
         } else {
@@ -133,7 +125,7 @@ final class NodeCommand implements Command, Launcher.Watcher {
             synchronized (this) {
                 id = launcher.start(
                         List.of("/bin/sh", "-c", line),
-                        line.contains(SCRIPT_MARK),
+                        Confinement.of(unescapedLine),
                         node.environment(),
                         node.home(),
                         List.copyOf(pipes),

@@ -1,6 +1,6 @@
 """Starts the lab's commands and says how each one ended.
 
-One JSON object a line on standard input ({"id", "argv", "env", "cwd", "in", "out", "err", "confined"}, {"id", "signal"} or
+One JSON object a line on standard input ({"id", "argv", "env", "cwd", "in", "out", "err", "confinement"}, {"id", "signal"} or
 {"pipes": [paths]}), one a line on standard output ({"id", "started"}, {"id", "failed"}, {"id", "exit"},
 {"id", "killed"}). It is a process of its own because the JDK cannot tell "exit 143" from "killed by TERM", puts its
 children into its own process group (a `kill 0` would hit the engine), and closes the pipe of a background child when
@@ -18,17 +18,19 @@ DEFAULTS = [signal.SIGPIPE, signal.SIGXFSZ, signal.SIGINT, signal.SIGTERM, signa
 running = {}
 ids = {}
 HERE = os.path.dirname(os.path.abspath(__file__))
-confined_thread = None
+script_thread, can_confine = None, False
 
 
 def say(**message):
     os.write(1, (json.dumps(message) + "\n").encode())
 
 
-def spawn_confined(*arguments, **named):
-    """Spawns from one confined thread. Commands can only see each other's environment if they share the confinement."""
-    global confined_thread
-    if confined_thread is None:
+def spawn(wanted, *arguments, **named):
+    """Spawns all scripts from one confined thread. They can only see each other's environment if they share the confinement."""
+    global script_thread, can_confine
+    if wanted == "NONE":
+        return os.posix_spawn(*arguments, **named)
+    if script_thread is None:
         from concurrent.futures import ThreadPoolExecutor
 
         sys.dont_write_bytecode = True
@@ -36,10 +38,11 @@ def spawn_confined(*arguments, **named):
         import confinement
 
         thread = ThreadPoolExecutor(1)
-        if not thread.submit(confinement.confine_this_thread, os.path.dirname(HERE)).result():
-            print("lab: this kernel has no Landlock, so a shell script can reach the programs of this machine", file=sys.stderr)
-        confined_thread = thread
-    return confined_thread.submit(os.posix_spawn, *arguments, **named).result()
+        can_confine = thread.submit(confinement.confine_this_thread, os.path.dirname(HERE)).result()
+        script_thread = thread
+    if wanted == "REQUIRED" and not can_confine:
+        raise OSError("without Landlock (Linux 5.13) the lab runs only Python scripts, since others could harm this machine")
+    return script_thread.submit(os.posix_spawn, *arguments, **named).result()
 
 
 def start(job):
@@ -50,7 +53,8 @@ def start(job):
         opened.append(os.open(job["out"], os.O_WRONLY))
         opened.append(os.open(job["err"], os.O_WRONLY))
         os.chdir(job["cwd"])
-        pid = (spawn_confined if job["confined"] else os.posix_spawn)(
+        pid = spawn(
+            job["confinement"],
             job["argv"][0],
             job["argv"],
             job["env"],

@@ -3,20 +3,11 @@ package io.quiesce.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quiesce.command.Command;
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptCall;
-import io.quiesce.command.ScriptDelivery;
-import io.quiesce.command.Target;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(WhenTheLabChanges.class)
 class ConfinedScriptsIT {
 
-    private static final String AS_SCRIPT = "quiesce_script=; ";
     private static final String ASK_FOR_LANDLOCK = "import ctypes; exit(ctypes.CDLL(None).syscall(444, 0, 0, 1) < 1)";
 
     @TempDir
@@ -68,50 +58,34 @@ class ConfinedScriptsIT {
         }
     }
 
-    private static void assumeLandlock() throws IOException, InterruptedException {
+    private static String outputOfScript(String text) throws IOException, InterruptedException {
         assumeTrue(new ProcessBuilder("python3", "-c", ASK_FOR_LANDLOCK).start().waitFor() == 0, "no Landlock");
+        return SentScript.output(client, "sh", "m=" + machine + "\n" + text);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"$m/decoy", "PATH=$m; decoy", "timeout 5 $m/decoy", "cd $m; exec ./decoy"})
     void aScriptStartsNoProgramOfTheMachine(String line) throws Exception {
-        assumeLandlock();
         assertThat(output(line)).as("outside a script").isEqualTo("reached\n");
 
-        assertThat(output(AS_SCRIPT + line)).contains("Permission denied").doesNotContain("reached");
+        assertThat(outputOfScript(line)).contains("Permission denied").doesNotContain("reached");
     }
 
     @Test
     void aScriptThatNamesAForbiddenProgramIsRefusedOnAnyKernel() throws IOException {
-        Script script =
-                new Script("scripts/x.sh", "", List.of("sh"), Map.of("scripts/x.sh", "echo /nowhere/sbin/shutdown"));
-        Command sent = ScriptDelivery.plain(
-                new Target("ceph-lab", "ce-1"),
-                Command.read("x", script.name(), Duration.ofSeconds(30)).withScript(new ScriptCall(script, Map.of())));
-
-        try (Session session = client.startSession()) {
-            Session.Command command = session.exec(sent.line());
-            try (OutputStream in = command.getOutputStream()) {
-                in.write(sent.input().getBytes(StandardCharsets.UTF_8));
-            }
-
-            assertThat(command.getErrorStream())
-                    .asString(StandardCharsets.UTF_8)
-                    .contains("lab: refused");
-        }
+        assertThat(SentScript.output(client, "python3", "print('/nowhere/sbin/shutdown')"))
+                .contains("lab: refused");
     }
 
     @Test
     void aScriptWritesNoFileOfTheMachine() throws Exception {
-        assumeLandlock();
-
-        assertThat(output(AS_SCRIPT + "echo 1 > $m/written")).contains("Permission denied");
+        assertThat(outputOfScript("echo 1 > $m/written")).contains("Permission denied");
 
         assertThat(machine.resolve("written")).doesNotExist();
     }
 
     @Test
-    void aScriptHasTheProgramsAndFilesOfItsNode() throws IOException {
+    void aScriptHasTheProgramsAndFilesOfItsNode() throws Exception {
         String line =
                 """
                 d=$(mktemp -d) && echo 'say() { echo "$@"; }' > "$d/lib.sh" && mv "$d/lib.sh" . && . ./lib.sh
@@ -120,6 +94,6 @@ class ConfinedScriptsIT {
                 rm -r "$d"; ls /tmp
                 """;
 
-        assertThat(output(AS_SCRIPT + line)).isEqualTo("HEALTH_OK ce-1 1970\nce-1\n");
+        assertThat(outputOfScript(line)).isEqualTo("HEALTH_OK ce-1 1970\nce-1\n");
     }
 }

@@ -208,6 +208,15 @@ class LabIT {
                 .containsExactly(126);
     }
 
+    /** The small lab plays a kernel without Landlock. */
+    @Test
+    void runsOnlyPythonScriptsWhereItCannotConfineThem() throws IOException {
+        SSHClient client = connect("n1");
+
+        assertThat(SentScript.output(client, "sh", "")).contains("Landlock");
+        assertThat(SentScript.output(client, "python3", "")).contains("python3: not found");
+    }
+
     @Test
     void admitsTheLabsOwnKeyOnly() throws IOException {
         Path stranger = directory.resolve("stranger");

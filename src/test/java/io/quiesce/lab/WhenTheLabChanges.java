@@ -45,6 +45,7 @@ public final class WhenTheLabChanges implements ExecutionCondition, TestWatcher,
                     "pom.xml",
                     "src/lab",
                     "src/test/java/io/quiesce/lab",
+                    "src/test/resources/ceph/answers",
                     "src/test/resources/lab",
                     "src/test/resources/lab-small",
                     "src/test/resources/outputs")

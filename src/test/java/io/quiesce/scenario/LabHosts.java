@@ -81,7 +81,9 @@ public final class LabHosts {
     /** The systemd services of all nodes. Each entry reads like "ceph-osd@3 running". */
     public List<String> services() {
         List<String> services = new ArrayList<>();
-        requireOk(anonymous.get("/lab/clusters/" + cluster)).body().findValues("services")
+        requireOk(anonymous.get("/lab/clusters/" + cluster))
+                .body()
+                .findValues("services")
                 .forEach(own -> own.forEach(service -> services.add(service.asText())));
         return services;
     }

@@ -54,7 +54,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.failsAt("Task_SampleCommand").answer("skip");
         run.asks("Task_ConfirmGoingOn").answerAs("approver", "confirm");
         run.failsAt(COMMAND).answer("skip");
-        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4").because(StepFailureReason.NODE_NOT_DOWN).answer("skip");
+        run.failsAt("Task_WaitUntilHostsAreOff", "ce-4")
+                .because(StepFailureReason.NODE_NOT_DOWN)
+                .answer("skip");
 
         run.endsAt("End_ClusterIsOff");
         assertThat(run.ending()).contains("1 node", "2 steps");
@@ -124,7 +126,10 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     }
 
     @ParameterizedTest
-    @CsvSource({"ceph-restart, End_RestartAbandoned, End_ClusterIsBack", "ceph-start-host, End_StartAbandoned, End_HostIsBack"})
+    @CsvSource({
+        "ceph-restart, End_RestartAbandoned, End_ClusterIsBack",
+        "ceph-start-host, End_StartAbandoned, End_HostIsBack"
+    })
     void anApplicationStaysHaltedUntilARunHasStartedIt(String runbook, String abandoned, String done) {
         hosts.answer("check-no-clients", CRITICAL, "One client is left.");
         StoryRun shutdown = start(SHUTDOWN, Map.of("drainLimit", "PT10S")).approve();
@@ -185,8 +190,13 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.asks("Task_ApprovePlan");
         run.write(FORGED_PLAN);
 
-        run.approve().failsAt("Task_SwitchOnHosts").because(StepFailureReason.PLAN_ALTERED).answer("skip");
-        run.failsAt("Task_SwitchOnHosts").because(StepFailureReason.PLAN_ALTERED).answer("abandon");
+        run.approve()
+                .failsAt("Task_SwitchOnHosts")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("skip");
+        run.failsAt("Task_SwitchOnHosts")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
 
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).isEmpty();
@@ -202,7 +212,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.write(FORGED_PLAN);
         hosts.fix("check-monitors-back");
 
-        run.failsAt("Task_SampleCommand").because(StepFailureReason.PLAN_ALTERED).answer("abandon");
+        run.failsAt("Task_SampleCommand")
+                .because(StepFailureReason.PLAN_ALTERED)
+                .answer("abandon");
         run.endsAt("End_RestartAbandoned");
         assertThat(hosts.changes()).hasSize(changes);
     }

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +56,49 @@ class CephTest {
     @Test
     void answersAsRecorded() {
         assertThat(RecordedSession.repeat(lab, "/lab/ceph-recorded.txt", HOSTS)).isGreaterThan(40);
+    }
+
+    @Test
+    void printsOnlyFieldsThatARealClusterPrints() throws IOException {
+        lab.faults("ce-4", "{\"cephfs\": {\"ranks\": 5}}");
+        awaitMds("share:5 5 up:active");
+        lab.faults("ce-3", "{\"cephfs\": {}}");
+        Map<String, String> recordings = Map.of(
+                "status",
+                "status",
+                "osd dump",
+                "osd-dump",
+                "mgr dump",
+                "mgr-dump",
+                "fs dump",
+                "fs-dump",
+                "pg dump pgs",
+                "pg-dump-pgs",
+                "osd ok-to-stop 2 3 4",
+                "osd-ok-to-stop",
+                "tell mds.ce-4 session ls",
+                "session-ls");
+
+        for (Map.Entry<String, String> each : recordings.entrySet()) {
+            JsonNode real = new ObjectMapper()
+                    .readTree(PretendedCluster.resource("/ceph/answers/" + each.getValue() + ".json")
+                            .toFile());
+            assertThat(fields("", json(each.getKey())).toList())
+                    .as(each.getKey())
+                    .isNotEmpty()
+                    .isSubsetOf(fields("", real).toList());
+        }
+    }
+
+    /** Returns the path and the type of each value. Numbers in a path stand for any number. */
+    private static Stream<String> fields(String path, JsonNode value) {
+        if (value.isObject()) {
+            return value.properties().stream()
+                    .flatMap(field -> fields(path + "/" + field.getKey().replaceAll("\\d+", "N"), field.getValue()));
+        }
+        return value.isArray()
+                ? StreamSupport.stream(value.spliterator(), false).flatMap(element -> fields(path + "[]", element))
+                : Stream.of(path + " " + value.getNodeType());
     }
 
     @Test

@@ -67,15 +67,20 @@ class AbortedCephShutdownIT extends CephScenarioIT {
             jobs.executeJob(heldStep().getId());
         }
         heldStep();
-        await().atMost(PATIENCE).until(() -> hosts.off().size() == happened("shutdown requested").size());
+        await().atMost(PATIENCE)
+                .until(() ->
+                        hosts.off().size() == happened("shutdown requested").size());
         assertThat(lastEffect()).startsWith(lastEffect);
 
-        assertThat(shutdown.abort("operator", "called off after " + change).status()).isEqualTo(202);
+        assertThat(shutdown.abort("operator", "called off after " + change).status())
+                .isEqualTo(202);
         assertEnd(shutdown, "End_ShutdownAborted");
 
         JsonNode page = assertHeadlineAgreesWithLab(shutdown);
         if (hosts.effects().isEmpty()) {
-            assertThat(page.at("/cluster/button").isNull()).as(page.path("cluster").toString()).isTrue();
+            assertThat(page.at("/cluster/button").isNull())
+                    .as(page.path("cluster").toString())
+                    .isTrue();
             return;
         }
         Run remedy = press(page.at("/cluster/button"));
@@ -88,8 +93,16 @@ class AbortedCephShutdownIT extends CephScenarioIT {
 
     /** Suspends the jobs of the shutdown's changes. The restart has phases of its own, and runs freely. */
     private void holdChanges() {
-        String deployment = repository.createProcessDefinitionQuery().processDefinitionKey("ceph-shutdown").latestVersion().singleResult().getDeploymentId();
-        for (ProcessDefinition phase : repository.createProcessDefinitionQuery().deploymentId(deployment).list()) {
+        String deployment = repository
+                .createProcessDefinitionQuery()
+                .processDefinitionKey("ceph-shutdown")
+                .latestVersion()
+                .singleResult()
+                .getDeploymentId();
+        for (ProcessDefinition phase : repository
+                .createProcessDefinitionQuery()
+                .deploymentId(deployment)
+                .list()) {
             jobs.createJobDefinitionQuery().processDefinitionId(phase.getId()).list().stream()
                     .filter(step -> HELD_STEPS.contains(step.getActivityId()))
                     .forEach(step -> jobs.suspendJobDefinitionById(step.getId()));
@@ -97,23 +110,30 @@ class AbortedCephShutdownIT extends CephScenarioIT {
     }
 
     private Job heldStep() {
-        return await().atMost(PATIENCE).until(() -> jobs.createJobQuery().suspended().singleResult(), job -> job != null);
+        return await().atMost(PATIENCE)
+                .until(() -> jobs.createJobQuery().suspended().singleResult(), job -> job != null);
     }
 
     private String lastEffect() {
-        return hosts.effects().stream().map(each -> each.effect() + " " + each.object()).reduce("", (before, last) -> last);
+        return hosts.effects().stream()
+                .map(each -> each.effect() + " " + each.object())
+                .reduce("", (before, last) -> last);
     }
 
     private JsonNode assertHeadlineAgreesWithLab(Run run) {
         JsonNode page = await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> page(run), shown -> !shown.at("/cluster/checking").asBoolean());
-        assertThat(page.at("/answer/headline").asText()).as(page.path("cluster").toString()).startsWith("ceph-lab " + verdictOfLab());
+        assertThat(page.at("/answer/headline").asText())
+                .as(page.path("cluster").toString())
+                .startsWith("ceph-lab " + verdictOfLab());
         return page;
     }
 
     private String verdictOfLab() {
-        List<String> stopped = hosts.services().stream().filter(service -> !service.endsWith(" running")).toList();
+        List<String> stopped = hosts.services().stream()
+                .filter(service -> !service.endsWith(" running"))
+                .toList();
         if (stopped.stream().filter(service -> service.startsWith("ceph-osd@")).count() == 5) {
             return "serves no data";
         }

@@ -44,7 +44,9 @@ class CephIT extends CephScenarioIT {
 
         Run second = start("ceph-stop-host", of("ce-2"));
 
-        assertThat(second.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve")).status()).isBetween(400, 499);
+        assertThat(second.answer("operator", "Task_ApprovePlan", Map.of("decision", "approve"))
+                        .status())
+                .isBetween(400, 499);
         JsonNode plan = page(second).path("plan");
         assertThat(plan.path("blocked").asBoolean()).isTrue();
         assertThat(plan.at("/remedies/0/button/label").asText()).isEqualTo("Start ce-1");
@@ -116,7 +118,9 @@ class CephIT extends CephScenarioIT {
 
     /** Deploys a copy of a released runbook, and returns its id. */
     private String releasedCopy(String runbook) throws IOException {
-        BpmnModelInstance diagram = Bpmn.readModelFromFile(Path.of("src/test/resources/previous-release/processes", runbook + ".bpmn20.xml").toFile());
+        BpmnModelInstance diagram =
+                Bpmn.readModelFromFile(Path.of("src/test/resources/previous-release/processes", runbook + ".bpmn20.xml")
+                        .toFile());
         String copy = runbook + "-ours";
         diagram.getModelElementById(runbook).setAttributeValue("id", copy);
         deployed(copy, diagram, 200);

@@ -49,7 +49,8 @@ abstract class CephScenarioIT extends DrawnScenarioIT {
         JsonNode begun = operator.get("/engine-rest/process-instance?processDefinitionKey="
                         + button.path("runbook").asText())
                 .body();
-        return new Run(port, begun.at("/0/id").asText(), begun.at("/0/businessKey").asText());
+        return new Run(
+                port, begun.at("/0/id").asText(), begun.at("/0/businessKey").asText());
     }
 
     List<String> happened(String effect) {
