@@ -53,7 +53,8 @@ public final class Debts {
             jdbc.sql("select root_id, kind, number, things from debt where root_id in (:ids)")
                     .param("ids", runIds)
                     .query(row -> {
-                        List<String> things = row.getString("things").lines().toList();
+                        String names = row.getString("things");
+                        List<String> things = names.isEmpty() ? List.of() : List.of(names.split("\n", -1));
                         Debt debt = new Debt(DebtKind.valueOf(row.getString("kind")), row.getInt("number"), things);
                         debts.computeIfAbsent(row.getString("root_id"), run -> new ArrayList<>())
                                 .add(debt);
