@@ -38,6 +38,7 @@ class CommandsPageTest {
 
     /** These classes only forward commands from other classes, from editors or from the inventory. */
     private static final Set<String> OF_OTHERS = Set.of(
+            "CheckRunner",
             "CommandOrder",
             "CommandTurns",
             "SampleCommand",
