@@ -66,6 +66,9 @@ def standbys(cluster: Cluster, hosts: Sequence[str], mds_refusal: str) -> Result
 
 
 def ask_osds(cluster: Cluster, hosts: Sequence[str]) -> Result:
+    homeless = sorted(set(cluster.osds()) - set(cluster.osds_down()) - set(cluster.placement()))
+    if homeless:
+        return Result(UNKNOWN, f"Ceph does not know the host of {listed(homeless)}.")
     own = ids(cluster.daemons_on(hosts), "osd")
     if not own:
         return Result(OK, f"There is no OSD on {listed(hosts)}.")

@@ -42,6 +42,12 @@ class OkToStop(unittest.TestCase):
 
         self.assertEqual((result.status, names(result), result.remedy), (CRITICAL, ["osd.2"], "ceph-start-host gravel"))
 
+    def test_an_osd_without_a_known_host_could_be_on_this_one(self):
+        bed = Bed()
+        del bed[cluster.HOSTS]["osd"]["slate"]
+
+        self.assertEqual(self.check.ask_osds(bed, ["slate"]).status, UNKNOWN)
+
     def test_the_last_gateway_manager_or_mds_is_refused(self):
         def refused(bed, hosts, mds=""):
             return names(self.check.standbys(bed, hosts, mds))
