@@ -46,10 +46,18 @@ function swapContent(next) {
   main.replaceChildren(trouble, ...next.childNodes);
   openIds.forEach(id => main.querySelector(`#${CSS.escape(id)}`)?.setAttribute('open', ''));
   localizeTimes(main);
+  keepNamesWhole();
   notifyOfNewQuestions();
   if (focused) {
     [...main.querySelectorAll('a, button, summary')].find(control => focusKey(control) === focused)?.focus();
   }
+}
+
+// A browser would break the name of a cluster at its hyphen.
+function keepNamesWhole() {
+  const headline = main.querySelector('.q-headline h1');
+  headline?.replaceChildren(...headline.textContent.split(/( )/)
+    .map(word => (word.includes('-') ? element('span', { text: word }) : word)));
 }
 
 // Identifies a link or a button across a swap of the content.
@@ -97,5 +105,6 @@ if (notifyButton && 'Notification' in window && Notification.permission === 'def
 }
 
 main.prepend(trouble);
+keepNamesWhole();
 showTimes();
 setTimeout(poll, POLL_MILLIS);

@@ -58,15 +58,22 @@ record Activity(@Nullable Sign sign, String text, String detail, @Nullable Strin
                     case BLOCKED -> capitalized + " would be blocked";
                     case UNKNOWN -> "Readiness for " + what + " is unknown";
                 };
-        String detail = (readiness.reason().isEmpty() ? "" : readiness.reason() + " · ") + "checked "
-                + time.text(readiness.checkedAt());
-        if (readiness.answer() == Answer.UNKNOWN && readiness.lastReadyAt() != null) {
-            detail += " · last ready " + time.text(readiness.lastReadyAt());
-        }
         // a colour only where the state does not show the problem already
         boolean isNews =
                 readiness.answer() == Answer.BLOCKED && !cluster.state().sign().isTrouble();
-        return new Activity(isNews ? Sign.warning : null, text, detail, readiness.runId());
+        return new Activity(isNews ? Sign.warning : null, text, detail(cluster, readiness, time), readiness.runId());
+    }
+
+    /** Begins with the age, because the page cuts a long reason short. */
+    private static String detail(ClusterNow cluster, Readiness readiness, PageTime time) {
+        String detail = "checked " + time.text(readiness.checkedAt());
+        if (cluster.state().hasProblemNewerThan(readiness.checkedAt())) {
+            detail += ", before this problem";
+        }
+        if (readiness.answer() == Answer.UNKNOWN && readiness.lastReadyAt() != null) {
+            detail += " · last ready " + time.text(readiness.lastReadyAt());
+        }
+        return readiness.reason().isEmpty() ? detail : detail + " · " + readiness.reason();
     }
 
     private static String subject(ClusterNow cluster, Readiness readiness, List<StartableRunbook> runbooks) {

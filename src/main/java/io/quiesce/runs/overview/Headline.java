@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record Headline(Sign sign, String sentence, String detail) {
 
-    /** The maximum number of clusters that are named for their state, and for their run. The page lists them all. */
+    /** How many of many clusters are named for their state, and for their run. The page lists them all. */
     private static final int NAMED = 3;
 
     /** A green headline tells the age of a check that is older than this. */
@@ -55,7 +55,6 @@ record Headline(Sign sign, String sentence, String detail) {
                         .flatMap(cluster -> cluster.trouble().stream())
                         .sorted(Comparator.comparing(Statement::sign))
                         .toList(),
-                "needs attention.",
                 "need attention."));
         if (stuck > 0) {
             String steps = Naming.counted(stuck, "step") + " " + Naming.verb(stuck, "is", "are");
@@ -72,15 +71,16 @@ record Headline(Sign sign, String sentence, String detail) {
                 runs.add(new Statement(Sign.work, "%s: %s.".formatted(use.place(), use.state())));
             }
         }
-        return firstFew(runs, "has a run at work.", "have a run at work.");
+        return firstFew(runs, "have a run at work.");
     }
 
-    private static List<Statement> firstFew(List<Statement> all, String ofOne, String ofMany) {
+    private static List<Statement> firstFew(List<Statement> all, String predicate) {
         int more = all.size() - NAMED;
-        if (more <= 0) {
+        // to name one more is as short as to count it
+        if (more <= 1) {
             return all;
         }
-        String rest = Naming.counted(more, "more cluster") + " " + Naming.verb(more, ofOne, ofMany);
+        String rest = more + " more clusters " + predicate;
         return Stream.concat(
                         all.stream().limit(NAMED),
                         Stream.of(new Statement(all.get(NAMED).sign(), rest)))

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
 
-    private static final int NAMED_REASONS = 3;
+    private static final int NAMED_REASONS = 4;
 
     /** When the state was taken, compared with the runs that may have changed it. */
     enum Age {
@@ -67,6 +67,12 @@ record StateNow(@Nullable ClusterState taken, Age age, boolean checking) {
     /** Whether the cluster is known to serve data, degraded or not. */
     boolean serves() {
         return is(Service.SERVES_DATA) || is(Service.DEGRADED);
+    }
+
+    boolean hasProblemNewerThan(Instant moment) {
+        return valid().filter(
+                        state -> state.problems().stream().map(state::since).anyMatch(moment::isBefore))
+                .isPresent();
     }
 
     public Sign sign() {

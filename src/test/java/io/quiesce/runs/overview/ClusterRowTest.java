@@ -68,11 +68,12 @@ class ClusterRowTest {
                 .isEqualTo(new Activity(
                         Sign.warning,
                         "A shutdown would be blocked",
-                        "No BMC. · checked 03:00",
+                        "checked 03:00 · No BMC.",
                         "plan-of-ceph-shutdown"));
 
         cluster.checked(WARNING);
         assertThat(activity().sign()).isNull();
+        assertThat(activity().detail()).startsWith("checked 03:00, before this problem");
     }
 
     @Test
