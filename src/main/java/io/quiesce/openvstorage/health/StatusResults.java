@@ -64,17 +64,28 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         answers.cluster().nodeNames().stream()
                 .filter(node -> !asked.contains(node))
                 .forEach(node -> ofAbsentNodes.addAll(Problem.keysOfMissing(node)));
-        Map<Part, List<Problem>> problems = Diagnosis.of(answers, ofAbsentNodes).problems().stream()
-                .filter(problem -> problem.severity() != ProblemSeverity.NOTICE)
-                .collect(Collectors.groupingBy(Part::of, () -> new EnumMap<>(Part.class), Collectors.toList()));
-        List<CheckResult> results = new ArrayList<>(List.of(ofVPools()));
+        CheckReport vpools = new CheckReport("vPools", answers.cluster().name());
+        Map<Part, List<Problem>> problems = new EnumMap<>(Part.class);
+        for (Problem problem : Diagnosis.of(answers, ofAbsentNodes).problems()) {
+            if (namesStuckVolumes(problem)) {
+                vpools.line(problem.sentence());
+            } else if (problem.severity() != ProblemSeverity.NOTICE) {
+                problems.computeIfAbsent(Part.of(problem), any -> new ArrayList<>()).add(problem);
+            }
+        }
+        List<CheckResult> results = new ArrayList<>(List.of(ofVPools(vpools)));
         problems.forEach((part, its) -> results.add(ofPart(part, its)));
         return results;
     }
 
+    private boolean namesStuckVolumes(Problem problem) {
+        return problem.subject().kind() == SubjectKind.VOLUMES_OF
+                && problem.severity() == ProblemSeverity.FAULT
+                && problem.where().equals(answers.cluster().name());
+    }
+
     /** Data is served while one vPool is mounted somewhere and, if there are volumes, one of them runs. */
-    private CheckResult ofVPools() {
-        CheckReport report = new CheckReport("vPools", answers.cluster().name());
+    private CheckResult ofVPools(CheckReport report) {
         VolumeSample sample = Flush.sample(answers.byNode(NodeAnswers::volumes));
         List<Volume> volumes =
                 sample.volumes().stream().filter(Volume::takesWrites).toList();
@@ -93,7 +104,10 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
             return report.as(hasEveryNodeAnswered ? CRITICAL : UNKNOWN, "No node that answers serves a vPool.");
         }
         if (running > 0) {
-            return report.as(OK, "%d of %s running.".formatted(running, counted(volumes.size())));
+            long stuck = volumes.size() - running;
+            return stuck == 0
+                    ? report.as(OK, Naming.counted(running, "volume") + Naming.verb(running, " is running.", " are running."))
+                    : report.as(WARNING, "%d of %d volumes %s not running.".formatted(stuck, volumes.size(), Naming.verb(stuck, "is", "are")));
         }
         boolean isListed = sample.notRead().isEmpty() && sample.faults().isEmpty();
         if (volumes.isEmpty()) {
@@ -102,10 +116,6 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
                     : report.as(UNKNOWN, "No volume could be listed.");
         }
         return report.as(hasEveryNodeAnswered && isListed ? CRITICAL : UNKNOWN, "No volume is seen running.");
-    }
-
-    private static String counted(int volumes) {
-        return Naming.counted(volumes, "volume") + Naming.verb(volumes, " is", " are");
     }
 
     private boolean isServed(String vpool) {
