@@ -70,7 +70,8 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
             if (namesStuckVolumes(problem)) {
                 vpools.line(problem.sentence());
             } else if (problem.severity() != ProblemSeverity.NOTICE) {
-                problems.computeIfAbsent(Part.of(problem), any -> new ArrayList<>()).add(problem);
+                problems.computeIfAbsent(Part.of(problem), any -> new ArrayList<>())
+                        .add(problem);
             }
         }
         List<CheckResult> results = new ArrayList<>(List.of(ofVPools(vpools)));
@@ -106,8 +107,13 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         if (running > 0) {
             long stuck = volumes.size() - running;
             return stuck == 0
-                    ? report.as(OK, Naming.counted(running, "volume") + Naming.verb(running, " is running.", " are running."))
-                    : report.as(WARNING, "%d of %d volumes %s not running.".formatted(stuck, volumes.size(), Naming.verb(stuck, "is", "are")));
+                    ? report.as(
+                            OK,
+                            Naming.counted(running, "volume") + Naming.verb(running, " is running.", " are running."))
+                    : report.as(
+                            WARNING,
+                            "%d of %d volumes %s not running."
+                                    .formatted(stuck, volumes.size(), Naming.verb(stuck, "is", "are")));
         }
         boolean isListed = sample.notRead().isEmpty() && sample.faults().isEmpty();
         if (volumes.isEmpty()) {

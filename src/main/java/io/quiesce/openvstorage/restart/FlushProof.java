@@ -1,7 +1,7 @@
 package io.quiesce.openvstorage.restart;
 
 import io.quiesce.command.Target;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.openvstorage.volumes.VolumeState;
@@ -18,7 +18,7 @@ public final class FlushProof {
     private FlushProof() {}
 
     /** Returns what speaks against it, as the end of a sentence; empty if the data has arrived. */
-    public static Optional<String> doubt(UnflushedData data, VolumeSample sample) {
+    public static Optional<String> doubt(UnflushedWrites data, VolumeSample sample) {
         Map<String, Volume> seen = sample.volumes().stream().collect(Collectors.toMap(Volume::key, volume -> volume));
         return data.volumes().stream()
                 .flatMap(key -> doubt(data.node(), key, Optional.ofNullable(seen.get(key)), sample).stream())
@@ -48,7 +48,7 @@ public final class FlushProof {
     }
 
     /** Whether waiting can still bring the proof for one of the volumes. */
-    public static boolean isUploading(UnflushedData data, VolumeSample sample) {
+    public static boolean isUploading(UnflushedWrites data, VolumeSample sample) {
         return sample.volumes().stream()
                 .anyMatch(volume ->
                         data.volumes().contains(volume.key()) && volume.state().outstanding());

@@ -5,7 +5,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.health.Problem;
 import io.quiesce.openvstorage.node.OpenVStorage;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
@@ -40,7 +40,7 @@ public record RestartPlan(
         List<String> leftAlone,
         List<MachineToStart> machines,
         List<String> known,
-        List<UnflushedData> unflushed)
+        List<UnflushedWrites> unflushed)
         implements StackPlan {
 
     public static final String VERIFY_FLUSH =
@@ -70,7 +70,7 @@ public record RestartPlan(
         this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
     }
 
-    public RestartPlan withUnflushed(List<UnflushedData> data) {
+    public RestartPlan withUnflushed(List<UnflushedWrites> data) {
         return new RestartPlan(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, data);
     }
 

@@ -7,7 +7,7 @@ import static io.quiesce.openvstorage.node.Fixtures.unreachable;
 import static io.quiesce.openvstorage.node.Fixtures.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.volumes.Flush;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.openvstorage.volumes.VolumeState;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FlushProofTest {
 
-    private static final UnflushedData ON_M1 = new UnflushedData("m1", List.of("vp1/a"), List.of("a.raw"), 1024);
+    private static final UnflushedWrites ON_M1 = new UnflushedWrites("m1", List.of("vp1/a"), List.of("a.raw"), 1024);
 
     @ParameterizedTest
     @CsvSource({

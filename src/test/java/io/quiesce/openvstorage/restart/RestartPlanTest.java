@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.command.NodePresence;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.openvstorage.node.Fixtures;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
@@ -137,7 +137,7 @@ class RestartPlanTest {
         Optional<PastShutdown> before = allMastersStopped();
         RestartPlan plain = RestartPlan.of(cluster, before);
         RestartPlan plan =
-                plain.withUnflushed(List.of(new UnflushedData("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
+                plain.withUnflushed(List.of(new UnflushedWrites("m1", List.of("vp1/a"), List.of("db01.raw"), 1 << 20)));
 
         assertThat(RestartFindings.of(cluster, plan, before, Optional.empty(), Map.of()))
                 .containsExactly(Finding.needsConsent("m1", RestartCode.UNFLUSHED, "m1", "up to 1 MiB of db01.raw"));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierRunbooksTest {
 
     static Stream<String> runbooks() {
-        return Shipped.RUNBOOKS.stream().map(Runbook::id).filter(id -> !id.matches("(ceph|hosts)-.*"));
+        return Shipped.RUNBOOKS.stream().map(Runbook::id).filter(id -> !id.matches("(ceph|hosts)-.*|.*-status"));
     }
 
     @ParameterizedTest

@@ -70,6 +70,8 @@ class RunbookTest {
     @Test
     void leavesToTheCheckToSayWhichFormIsMissing() {
         assertThat(Runbook.among(DIAGRAMS, Map.of(), Shipped.SCRIPTS))
+                // a status runbook has no form
+                .filteredOn(runbook -> !runbook.id().endsWith("-status"))
                 .isNotEmpty()
                 .allSatisfy(runbook -> assertThat(brokenRules(runbook)).containsOnly(Rule.MISSING_FORM));
     }

@@ -92,6 +92,7 @@ class HarmfulEditsTest {
 
         passed.removeIf(edit -> OF_ANY_STACK.matcher(edit).matches());
         assertThat(edits).hasSizeGreaterThanOrEqualTo(80);
-        assertThat(STOPPED_BY.keySet()).containsAll(passed);
+        passed.removeAll(STOPPED_BY.keySet());
+        assertThat(passed).as("edits that pass the rules without a known guard").isEmpty();
     }
 }

@@ -9,7 +9,7 @@ import io.quiesce.openvstorage.node.NodeProbe;
 import io.quiesce.openvstorage.node.NodeReadings;
 import io.quiesce.openvstorage.restart.FlushProof;
 import io.quiesce.openvstorage.restart.RestartPlan;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.steps.flush.FlushPhase.FlushRequest;
 import io.quiesce.openvstorage.steps.state.LeftoverNames;
 import io.quiesce.openvstorage.volumes.Flush;
@@ -65,7 +65,7 @@ public final class LateFlush {
         }
         removeSnapshots(context, plan).forEach(context::note);
         Map<String, String> doubts = new TreeMap<>();
-        for (UnflushedData data : plan.unflushed()) {
+        for (UnflushedWrites data : plan.unflushed()) {
             Optional<String> doubt = FlushProof.doubt(data, sample);
             doubt.ifPresent(why -> doubts.put(data.node().isEmpty() ? plan.cluster() : data.node(), why));
             keepStatement(context, plan.cluster(), data, doubt);
@@ -73,8 +73,8 @@ public final class LateFlush {
         return Optional.of(doubts);
     }
 
-    private void keepStatement(StepContext context, String cluster, UnflushedData data, Optional<String> doubt) {
-        String topic = UnflushedData.TOPIC;
+    private void keepStatement(StepContext context, String cluster, UnflushedWrites data, Optional<String> doubt) {
+        String topic = UnflushedWrites.TOPIC;
         Caution statement = doubt.map(why -> Caution.warning(
                         cluster,
                         data.node(),

@@ -2,7 +2,7 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.plan.Debt;
@@ -78,7 +78,7 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
     }
 
     /** Groups by node what was not flushed, including what a person left out at the start. See {@link #all}. */
-    List<UnflushedData> unflushedByNode(Optional<Sample> flush, List<DrainRow> rest) {
+    List<UnflushedWrites> unflushedByNode(Optional<Sample> flush, List<DrainRow> rest) {
         Set<String> keys = unflushedVolumes(flush, rest);
         if (flush.map(Sample::left).orElse(0L) > rest.size()) {
             // the sample does not name them all
@@ -94,10 +94,10 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
                 owners.put(row.what(), row.node());
             }
         }
-        List<UnflushedData> byNode = new ArrayList<>();
+        List<UnflushedWrites> byNode = new ArrayList<>();
         keys.stream()
                 .collect(Collectors.groupingBy(key -> owners.getOrDefault(key, ""), TreeMap::new, Collectors.toList()))
-                .forEach((node, its) -> byNode.add(new UnflushedData(
+                .forEach((node, its) -> byNode.add(new UnflushedWrites(
                         node,
                         its,
                         its.stream()

@@ -6,7 +6,7 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.openvstorage.steps.flush.DeleteSnapshots;
 import io.quiesce.openvstorage.steps.flush.SampleFlush;
@@ -95,7 +95,7 @@ public final class OutstandingOfShutdown {
     }
 
     /** Returns what the run left unflushed when it powered nodes off. */
-    private List<UnflushedData> unflushed(String runId) {
+    private List<UnflushedWrites> unflushed(String runId) {
         Optional<Sample> last = lastSample(runId);
         return plan(runId)
                 .filter(plan -> isAnyNodeOff(runId))
@@ -111,14 +111,14 @@ public final class OutstandingOfShutdown {
             return;
         }
         String cluster = plan.get().cluster();
-        List<UnflushedData> unflushed = unflushed(runId);
+        List<UnflushedWrites> unflushed = unflushed(runId);
         lastSample(runId).filter(any -> unflushed.isEmpty()).ifPresent(flush -> {
             Stream<String> nodes = plan.get().pools().stream().map(PoolToFlush::node);
             (plan.get().ofOneServer() ? nodes : Stream.concat(nodes, Stream.of("")))
-                    .forEach(node -> cautions.clear(cluster, node, UnflushedData.TOPIC, flush.at()));
+                    .forEach(node -> cautions.clear(cluster, node, UnflushedWrites.TOPIC, flush.at()));
         });
         unflushed.forEach(data ->
-                cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedData.TOPIC, data.warning())));
+                cautions.keep(runId, Caution.warning(cluster, data.node(), UnflushedWrites.TOPIC, data.warning())));
     }
 
     /**
@@ -126,18 +126,18 @@ public final class OutstandingOfShutdown {
      *
      * @param toUndo the run that the restart undoes; if an earlier release ran it, it has stored no warning
      */
-    public List<UnflushedData> stillUnflushed(String cluster, Optional<String> toUndo) {
-        Map<String, UnflushedData> byNode = new TreeMap<>();
+    public List<UnflushedWrites> stillUnflushed(String cluster, Optional<String> toUndo) {
+        Map<String, UnflushedWrites> byNode = new TreeMap<>();
         toUndo.filter(run -> cautions.of(run).isEmpty())
                 .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
-        for (String run : cautions.runsWithOpen(cluster, UnflushedData.TOPIC)) {
+        for (String run : cautions.runsWithOpen(cluster, UnflushedWrites.TOPIC)) {
             List<String> open = cautions.of(run).stream()
                     .filter(Caution::isOpen)
                     .map(Caution::node)
                     .toList();
             unflushed(run).stream()
                     .filter(data -> open.contains(data.node()))
-                    .forEach(data -> byNode.merge(data.node(), data, UnflushedData::and));
+                    .forEach(data -> byNode.merge(data.node(), data, UnflushedWrites::and));
         }
         return List.copyOf(byNode.values());
     }

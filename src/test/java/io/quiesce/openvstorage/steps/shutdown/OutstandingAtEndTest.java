@@ -6,7 +6,7 @@ import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan.Unflushed;
-import io.quiesce.openvstorage.shutdown.UnflushedData;
+import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.plan.Debt;
 import io.quiesce.steps.drain.DrainRow;
@@ -66,9 +66,9 @@ class OutstandingAtEndTest {
 
         assertThat(after(OFF, "e1", "vp2/halted").unflushedByNode(left(1), List.of(frozen)))
                 .containsExactly(
-                        new UnflushedData("", List.of("vp2/halted"), List.of("vp2/halted"), 0),
-                        new UnflushedData("e1", List.of("vp1/a", "vp1/b"), List.of("vp1/a", "vp1/b"), 0),
-                        new UnflushedData("m1", List.of("vp2/c"), List.of("c.raw of web01"), 2048));
+                        new UnflushedWrites("", List.of("vp2/halted"), List.of("vp2/halted"), 0),
+                        new UnflushedWrites("e1", List.of("vp1/a", "vp1/b"), List.of("vp1/a", "vp1/b"), 0),
+                        new UnflushedWrites("m1", List.of("vp2/c"), List.of("c.raw of web01"), 2048));
         assertThat(after(OFF).unflushedByNode(left(0), List.of())).isEmpty();
     }
 

@@ -12,21 +12,21 @@ import java.util.stream.Stream;
  * @param disks the names by which people know these volumes
  * @param bytes an upper bound of the size; 0 if the volumedriver reported none
  */
-public record UnflushedData(String node, List<String> volumes, List<String> disks, long bytes) {
+public record UnflushedWrites(String node, List<String> volumes, List<String> disks, long bytes) {
 
     /** The topic of the {@link io.quiesce.plan.Caution} about such data. */
     public static final String TOPIC = "unflushed-data";
 
     private static final int NAMED = 5;
 
-    public UnflushedData {
+    public UnflushedWrites {
         volumes = List.copyOf(volumes);
         disks = List.copyOf(disks);
     }
 
     /** Adds what another run left on the same node. */
-    public UnflushedData and(UnflushedData more) {
-        return new UnflushedData(
+    public UnflushedWrites and(UnflushedWrites more) {
+        return new UnflushedWrites(
                 node,
                 union(volumes, more.volumes),
                 union(disks, more.disks),
