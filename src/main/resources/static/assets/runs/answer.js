@@ -1,7 +1,7 @@
 // Fills the top of the run page: the state of the storage, how the run ended, what to do, what is still in effect, and
 // the nodes.
 
-import { byId, element, fillIfChanged, setText, show, showText } from './elements.js';
+import { byId, element, fillIfChanged, setHeadline, setText, show, showText } from './elements.js';
 import { countsByPresence, showNodes } from './nodes.js';
 import { statusSign } from './signs.js';
 import { urlOf } from './source.js';
@@ -19,7 +19,7 @@ const { mayStart, mayCheck } = byId('run').dataset;
 export function showAnswer(live, { checkNow, planFacts }) {
   const { answer, cluster, nodes, ahead, run, plan } = live;
   setText(byId('word'), answer.word);
-  setText(byId('state'), answer.headline);
+  setHeadline(byId('state'), answer.headline);
   showText(byId('todo'), answer.todo);
   setText(byId('span'), ` at ${shortTime(run.started)}`);
   byId('answer').className = `q-answer q-tone-${answer.tone}`;
@@ -48,7 +48,7 @@ function why({ run, cluster, decisions }, checkNow) {
   const { state, leads, afterRun, cautions } = cluster;
   const further = leads ? state.problems.slice(1, 1 + MAX_FURTHER_PROBLEMS).map(problem => `${problem.sentence} `) : [];
   const now = state && !leads ? [element('strong', { text: 'Now: ' }), `${state.headline} `] : further;
-  const ending = `${run.node ? `${run.node}: ` : ''}${run.ending} at ${shortTime(run.ended)}. `;
+  const ending = `The run${run.node ? ` on ${run.node}` : ''} ended at ${shortTime(run.ended)}: ${run.ending}. `;
   const isLeftHalfDone = leads && state.problems.length > 0 && decisions.some(isAbort);
   return [
     afterRun && element('p', {}, element('strong', { text: 'Right after it: ' }), afterRun),

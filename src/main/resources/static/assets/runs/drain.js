@@ -89,7 +89,7 @@ export class DrainView {
       return;
     }
     const wait = WAITS[drain.name];
-    setText(this.section.querySelector('h2'), wait?.title ?? 'What is left');
+    setText(this.section.querySelector('h2'), drain.left === 0 ? 'Waits that are over' : wait?.title ?? 'What is left');
     const sentence = wait ? waitSentence(wait, drain) : amountSentence(drain);
     setText(this.sentence, `${sentence.replace(/\.$/, '')} (${moment(drain.updated)}).`);
     this.showRows(Array.isArray(drain.rows) ? drain.rows : [],

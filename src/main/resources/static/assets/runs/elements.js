@@ -47,6 +47,12 @@ export function setText(target, text) {
   }
 }
 
+// Like setText, but a name such as ce-2 does not break at its hyphen.
+export function setHeadline(target, text) {
+  fillIfChanged(target, text, () => revealInvisible(text).split(/(\S+-\S+)/)
+    .map((part, index) => (index % 2 === 1 ? element('span', { class: 'q-word', text: part }) : part)));
+}
+
 // Rebuilds the children only if `value` differs from the last time: somebody may be reading them, or have the focus there.
 export function fillIfChanged(target, value, build) {
   const signature = JSON.stringify(value);

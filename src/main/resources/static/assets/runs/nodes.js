@@ -29,7 +29,7 @@ export function showNodes(list, nodes, state, ahead = {}) {
     element('strong', { text: node.name }), element('span'), element('span', { class: 'q-beside' }));
   syncChildren(list, nodes, node => node.name, newItem, (item, node) => {
     const [, presence, beside] = item.children;
-    const lines = state?.nodes[node.name] ?? [];
+    const lines = (state?.nodes[node.name] ?? []).filter(line => line.text !== presenceOf(node));
     item.className = `q-node-${node.at ? node.presence.toLowerCase() : 'unseen'}`;
     item.title = node.at ? `seen ${moment(node.at)}` : '';
     setText(presence, presenceOf(node));

@@ -179,8 +179,9 @@ class PlanLists {
   }
 
   // Consent covers the objects, so they are shown, unless the sentence names them all.
-  objects({ objects = [], objectsCut, sentence }) {
-    if (objects.every(({ name }) => sentence.includes(name)) && !objectsCut) {
+  objects({ objects = [], objectsCut, sentence, severity }) {
+    const addsNothing = ({ name, detail }) => sentence.includes(name) || (severity === 'blocks' && !detail);
+    if (objects.every(addsNothing) && !objectsCut) {
       return null;
     }
     const all = objects.map(({ name, detail }) => (detail ? `${name}: ${detail}` : name));
@@ -199,14 +200,13 @@ class PlanLists {
   remedy(row) {
     const label = this.remedyLabel(row);
     const advice = row.advice ?? '';
-    return label || advice
-      ? element('p', {}, element('strong', { text: label ? `Remedy: ${label}.` : 'Remedy:' }), ` ${advice}`)
-      : null;
+    const lead = label && !advice.startsWith(label) ? `Remedy: ${label}.` : 'Remedy:';
+    return label || advice ? element('p', {}, element('strong', { text: lead }), ` ${advice}`) : null;
   }
 
   passed(rows) {
     const lines = rows.flatMap(row => [
-      element('p', {}, element('strong', { text: row.name }), ` ${rowSentence(row)}`),
+      element('p', {}, element('strong', { text: `${row.name}:` }), ` ${rowSentence(row)}`),
       element('pre', { text: [...new Set(row.results.map(result => result.command))].join('\n') })]);
     return checkRow({ status: 'ok' },
       acrossRow([...new Set(rows.map(row => row.name))].join(', ')),
@@ -249,13 +249,14 @@ class PlanLists {
       element('span', { class: 'plan-label', text: KINDS[step.kind] }),
       element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)])),
       element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
-        drawn?.pace || step.role ? small(` ${drawn?.pace ?? step.role}`) : null),
+        drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
       drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null);
   }
 
   commandOf({ command, script, settings, shipped }) {
-    const file = name => this.folded(name !== script.name, name,
-      element('pre', { 'aria-label': name, role: 'group', text: this.view.scripts?.[name] ?? '' }));
+    // Many scripts use the same files, so these stay folded on every page.
+    const file = name => element('details', { open: name === script.name },
+      element('summary', { class: 'plan-small', text: name }), element('pre', { text: this.view.scripts?.[name] ?? '' }));
     return [
       element('pre', { text: command }),
       settings.length > 0 ? element('p', { class: 'plan-small', text: settings.join('; ') }) : null,

@@ -2,7 +2,7 @@
 // a task first.
 
 import { Approval } from './approval.js';
-import { element, syncChildren, setText, show, showText } from './elements.js';
+import { element, syncChildren, setHeadline, setText, show, showText } from './elements.js';
 import { planFingerprint, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
 import { startAfterEnd } from './starting.js';
@@ -150,7 +150,7 @@ class Question {
     const { person, groups, mayAnswer, choices, fields, plan } = question;
     const { live } = this.questions;
     this.approval?.update(question, live);
-    setText(this.title, plan ? this.approval.headline() : question.title);
+    setHeadline(this.title, plan ? this.approval.headline() : question.title);
     this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
     this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],

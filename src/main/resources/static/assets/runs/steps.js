@@ -34,7 +34,7 @@ export class Steps {
       decided: rootSteps(spans.filter(span => span.kind === 'task' && span.instance !== run.id && !span.cancelled)),
       leftOut: leftOutIn(run.id, this.live),
     };
-    syncChildren(this.list, [...reached.values(), ...ahead], step => step.id, newItem,
+    syncChildren(this.list, [...withPreflightJoined([...reached.values()], live.decisions), ...ahead], step => step.id, newItem,
       (item, step) => this.fillItem(item, step, stepIds));
   }
 
@@ -78,6 +78,17 @@ export class Steps {
     }
     return decided.has(step.id) ? 'a person decided, see Decisions' : '';
   }
+}
+
+// Once the plan is approved, one row stands for the approval and all that led to it.
+function withPreflightJoined(steps, decisions) {
+  const isApproved = step => decisions.find(each => each.task === step.id)?.choice === 'approve' && step.state === 'done';
+  const before = steps.slice(0, steps.findIndex(isApproved) + 1);
+  if (before.length < 2) {
+    return steps;
+  }
+  const millis = before.reduce((sum, step) => sum + step.millis, 0);
+  return [{ ...before.at(-1), name: 'Pre-flight checks, approval', millis }, ...steps.slice(before.length)];
 }
 
 // One row for the steps of the main line that a run did not get to.
