@@ -56,7 +56,8 @@ def send(*queries: Command, after: Sequence[Command] = ()) -> List[Answer]:
 
 def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
     why = "neither ceph nor cephadm is installed"
-    for program, way in (("ceph", []), ("cephadm", ["cephadm", "shell", "--"])):
+    direct: List[str] = []
+    for program, way in (("ceph", direct), ("cephadm", ["cephadm", "shell", "--"])):
         if not shutil.which(program):
             continue
         try:

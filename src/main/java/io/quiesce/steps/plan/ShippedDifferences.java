@@ -14,12 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Tells the approver how the plan differs from that of the shipped diagrams. Pure. */
 public final class ShippedDifferences {
 
     private static final int UNMATCHED = -1;
+    private static final Pattern LABEL_IN_GAP = Pattern.compile("(" + DrawnPlan.GAP + "\\w+), from '[^›]*›");
 
     private ShippedDifferences() {}
 
@@ -94,6 +96,11 @@ public final class ShippedDifferences {
         return removed;
     }
 
+    /** A value that is not known yet names the step that asks for it, and a new label there is no change. */
+    private static String withoutLabels(DrawnRow row) {
+        return LABEL_IN_GAP.matcher(row.command()).replaceAll("$1");
+    }
+
     private static DrawnRow compared(DrawnRow row, DrawnRow shipped, boolean isMoved) {
         List<String> differences = new ArrayList<>();
         if (isMoved) {
@@ -102,7 +109,7 @@ public final class ShippedDifferences {
         if (!row.where().equals(shipped.where())) {
             differences.add("on " + shipped.where());
         }
-        if (!row.command().equals(shipped.command())) {
+        if (!withoutLabels(row).equals(withoutLabels(shipped))) {
             differences.add("as: " + shipped.command());
         } else if (!row.scriptDigest().equals(shipped.scriptDigest())) {
             differences.add("with another text of the script");

@@ -73,7 +73,9 @@ class RunbookTest {
                 // a status runbook has no form
                 .filteredOn(runbook -> !runbook.id().endsWith("-status"))
                 .isNotEmpty()
-                .allSatisfy(runbook -> assertThat(brokenRules(runbook)).containsOnly(Rule.MISSING_FORM));
+                .extracting(runbook -> Shipped.broken(runbook.resources()))
+                .allSatisfy(
+                        broken -> assertThat(broken).extracting(Violation::rule).containsOnly(Rule.MISSING_FORM));
     }
 
     @Test

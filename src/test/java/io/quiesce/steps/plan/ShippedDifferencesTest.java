@@ -146,29 +146,27 @@ class ShippedDifferencesTest {
 
     @Test
     void aGuardThatCanNoLongerFailIsMarkedWithItsShippedLine() {
-        Compared plan = edited(
-                "ceph-stop-host",
-                RELEASE_HOST,
-                text -> text.replace("ok-to-stop $ids || exit", "ok-to-stop $ids || true"));
+        Drawing shipped = new Drawing("x").change("stop", "before", "ok-to-stop");
 
-        assertThat(plan.marked()).extracting(DrawnRow::kind).contains(StepKind.read, StepKind.check);
-        assertThat(plan.marked()).allSatisfy(row -> {
+        Compared plan = redrawn(shipped, new Drawing("x").change("stop", "before", "ok-to-stop || true"));
+
+        assertThat(plan.marked()).singleElement().satisfies(row -> {
+            assertThat(row.kind()).isEqualTo(StepKind.check);
             assertThat(row.mark()).isEqualTo(RowMark.CHANGED);
-            assertThat(row.what()).contains("ok-to-stop $ids || true");
-            assertThat(row.review().difference()).contains("ok-to-stop $ids || exit");
+            assertThat(row.what()).isEqualTo("ok-to-stop || true");
+            assertThat(row.review().difference()).endsWith("ok-to-stop");
         });
-        assertThat(plan.hash())
-                .isNotEqualTo(compare("ceph-stop-host", SHIPPED, SHIPPED).hash());
+        assertThat(plan.hash()).isNotEqualTo(redrawn(shipped, shipped).hash());
     }
 
     @Test
     void aGuardThatWasEmptiedStaysInThePlanAsRemoved() {
-        Compared plan =
-                edited("ceph-stop-host", RELEASE_HOST, text -> text.replaceAll("(name=\"before\">)[^<]+", "$1"));
+        Compared plan = redrawn(
+                new Drawing("x").change("stop", "before", "ok-to-stop"), new Drawing("x").change("stop", "before", ""));
 
         assertThat(plan.marked()).singleElement().satisfies(row -> {
-            assertThat(row.description(false)).startsWith("[removed, does not run] Stop Ceph daemons: check before");
-            assertThat(row.what()).contains("ok-to-stop");
+            assertThat(row.description(false)).startsWith("[removed, does not run]");
+            assertThat(row.what()).isEqualTo("ok-to-stop");
             assertThat(row.covers(row)).isFalse();
         });
     }
@@ -214,11 +212,11 @@ class ShippedDifferencesTest {
                         .change("mine")
                         .call("ceph-release-host")
                         .text()));
-        files.put(RELEASE_HOST, FileText.of(bypass(DrawnRuns.shipped(RELEASE_HOST), "Task_KeepDataInPlace")));
+        files.put(RELEASE_HOST, FileText.of(bypass(DrawnRuns.shipped(RELEASE_HOST), "Call_KeepDataInPlace")));
 
         assertThat(compare("x", files, SHIPPED).marked())
-                .extracting(DrawnRow::task, DrawnRow::mark)
-                .containsExactly(tuple("Task_KeepDataInPlace", RowMark.REMOVED));
+                .extracting(DrawnRow::step, DrawnRow::mark)
+                .containsExactly(tuple("Set noout on host", RowMark.REMOVED));
     }
 
     @Test
