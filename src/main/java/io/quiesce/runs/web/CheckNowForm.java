@@ -30,7 +30,11 @@ final class CheckNowForm {
         if (clusters.isEmpty()) {
             throw RunRefused.unexpected("cluster", "", "the name of at least one cluster");
         }
-        clusters.forEach(name -> inventory.cluster(name).orElseThrow(() -> RunRefused.unknown("cluster", name)));
+        for (String name : clusters) {
+            if (inventory.cluster(name).isEmpty()) {
+                throw RunRefused.unknown("cluster", name);
+            }
+        }
         clusters.forEach(name -> status.request(name, visitor.person()));
         RedirectView front = new RedirectView("/", true);
         front.setStatusCode(HttpStatus.SEE_OTHER);
