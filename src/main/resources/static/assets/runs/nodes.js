@@ -22,6 +22,13 @@ export function namesByPresence(nodes) {
   return groups(nodes).map(({ presence, names }) => `${capitalized(presence)}: ${names.join(', ')}.`).join(' ');
 }
 
+// Two checks may say the same about a node. Only what the worst one says keeps its colour.
+function distinctLines(worstFirst, presence) {
+  const parts = worstFirst.flatMap(({ status, text }) =>
+    text.split('; ').map(part => ({ status: status === worstFirst[0].status ? status : 'OK', text: part })));
+  return parts.filter(({ text }, index) => text !== presence && parts.findIndex(part => part.text === text) === index);
+}
+
 // ahead: maps a node's name to what the run will still do with it
 // state: the state of the cluster, whose checks describe single nodes; may be null
 export function showNodes(list, nodes, state, ahead = {}) {
@@ -29,7 +36,7 @@ export function showNodes(list, nodes, state, ahead = {}) {
     element('strong', { text: node.name }), element('span'), element('span', { class: 'q-beside' }));
   syncChildren(list, nodes, node => node.name, newItem, (item, node) => {
     const [, presence, beside] = item.children;
-    const lines = (state?.nodes[node.name] ?? []).filter(line => line.text !== presenceOf(node));
+    const lines = distinctLines(state?.nodes[node.name] ?? [], presenceOf(node));
     item.className = `q-node-${node.at ? node.presence.toLowerCase() : 'unseen'}`;
     item.title = node.at ? `seen ${moment(node.at)}` : '';
     setText(presence, presenceOf(node));

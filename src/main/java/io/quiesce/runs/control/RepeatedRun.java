@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RepeatedRun {
 
-    private static final String NAME = "Start again";
+    private static final String NAME = "Repeat this run";
     private static final String PURPOSE = "With the same values. You see a new plan before anything is done.";
 
     private final JdbcClient jdbc;
