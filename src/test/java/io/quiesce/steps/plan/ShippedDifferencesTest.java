@@ -127,10 +127,11 @@ class ShippedDifferencesTest {
         assertThat(plan.findings()).isEmpty();
     }
 
+    /** Keeps the labels of gateways and flows: the approver reads them as the condition of a step. */
     private static String asReleased(String diagram) {
         return diagram.replaceAll(" camunda:modelerTemplate(Version)?=\"[^\"]*\"", "")
                 .replaceAll("<camunda:property name=\"(questionType|closedBy)\"[^>]*>", "")
-                .replaceAll("(id=\"[A-Z]\\w+\" name=\")(?!Abort\")", "$1Old ")
+                .replaceAll("(id=\"(?!Gateway|Flow)[A-Z]\\w+\" name=\")(?!Abort\")", "$1Old ")
                 .replace("sourceExpression=\"${drainLimit}\"", "source=\"drainLimit\"");
     }
 
