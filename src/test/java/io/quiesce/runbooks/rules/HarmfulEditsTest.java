@@ -28,6 +28,10 @@ class HarmfulEditsTest {
 
     private static final String CAUGHT_BY_CALLER = "nothing acts behind it; the caller catches the same error";
 
+    private static final String ESCALATES_FURTHER = "nothing acts behind it; the caller catches the same escalation";
+
+    private static final String OWN_QUESTION = "no guard: only the editor knows what yes and no mean at Ask a person";
+
     private static final String ASKED_AGAIN = "nothing acts behind it; the next look finds the same and asks again";
 
     private static final String NOTHING_TO_CONFIRM =
@@ -45,6 +49,17 @@ class HarmfulEditsTest {
             entry("an end that escalates no more: open-vstorage-stop-server, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: ceph-open, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: ceph-return-host, endEvent", ONLY_TOLD),
+            entry("a boundary event taken off: ceph-open, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-recover-host, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-release-host, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-return-host, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-stop-clients, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-stop-services, boundaryEvent", ESCALATES_FURTHER),
+            entry("a boundary event taken off: ceph-wait-until-whole, boundaryEvent", ESCALATES_FURTHER),
+            entry("a condition inverted: ceph-open, not empty unrecorded", LESS_IS_DONE),
+            entry("a condition inverted: ceph-open, personDecision == 'yes'", OWN_QUESTION),
+            entry("a condition inverted: ceph-return-host, not empty unrecorded", LESS_IS_DONE),
+            entry("a condition inverted: ceph-return-host, personDecision == 'yes'", OWN_QUESTION),
             entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),
             entry("a boundary event taken off: wait-until, boundaryEvent", CAUGHT_BY_CALLER),
@@ -52,9 +67,7 @@ class HarmfulEditsTest {
             entry(
                     "an end that escalates no more: open-vstorage-restart, endEvent",
                     "CompareWithBefore refuses a plan that is not approved"),
-            entry(
-                    "a boundary event taken off: prepare-leave, boundaryEvent",
-                    "nothing acts behind it; the caller catches the same escalation"),
+            entry("a boundary event taken off: prepare-leave, boundaryEvent", ESCALATES_FURTHER),
             entry("a condition inverted: watch-recovery, drainOutcome == 'abandon'", ONLY_TOLD),
             entry("a condition inverted: open-vstorage-stop-server, mayBeOff", ONLY_TOLD),
             entry("a step taken out: open-vstorage-health-check, lookAtServices", STILL_ASKED),
