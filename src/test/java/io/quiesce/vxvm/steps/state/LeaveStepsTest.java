@@ -56,7 +56,7 @@ class LeaveStepsTest {
     @EnumSource(
             value = Reason.class,
             mode = Mode.EXCLUDE,
-            names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN"})
+            names = {"UNREACHABLE", "SILENT", "REFUSED", "NO_WAY", "BROKEN", "NOT_HERE"})
     void aPermanentFailureToSendIsARefusal(Reason reason) {
         assertThat(LeaveSteps.refusal(unanswered(new NotStarted(reason, "the host key has changed"))))
                 .contains("nothing was sent: the host key has changed");
