@@ -28,7 +28,7 @@ public record Caution(String cluster, String node, String topic, Kind kind, Stri
     }
 
     /** Whether this is a warning that still applies. */
-    public boolean isOpen() {
+    public boolean stillHolds() {
         return kind == Kind.WARNING && clearedAt == null;
     }
 }

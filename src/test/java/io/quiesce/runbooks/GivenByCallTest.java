@@ -32,6 +32,6 @@ class GivenByCallTest {
                     .start("runbook", Map.of());
         }
 
-        assertThat(given).containsOnlyKeys("call");
+        assertThat(given).containsOnlyKeys("call", "callLabel");
     }
 }

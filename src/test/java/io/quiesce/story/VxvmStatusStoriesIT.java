@@ -34,7 +34,7 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
 
         hosts.fix("vb-2", Fault.GAB_PORTS_OPEN);
         assertThat(cells(checkNow())).containsExactly("vb-2: left the cluster");
-        assertThat(cautions.of(leave.id())).singleElement().matches(caution -> !caution.isOpen());
+        assertThat(cautions.of(leave.id())).singleElement().matches(caution -> !caution.stillHolds());
 
         StoryRun rejoin = start("vxvm-rejoin", Map.of("node", "vb-2")).approve();
         rejoin.endsAt("End_NodeIsBack");

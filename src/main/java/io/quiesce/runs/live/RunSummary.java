@@ -96,7 +96,7 @@ public record RunSummary(
         if (cluster.heldBy() != null) {
             return "Another run is working on %s.".formatted(run.cluster());
         }
-        if (cluster.cautions().stream().anyMatch(Caution::isOpen)) {
+        if (cluster.cautions().stream().anyMatch(Caution::stillHolds)) {
             return "";
         }
         if (tone == Tone.remarks) {

@@ -114,7 +114,13 @@ class DrawnActTest {
         assertThat(acts("ceph-shutdown", Shipped.runbook("ceph-shutdown")))
                 .filteredOn(act -> act.bean().equals("actByCommand"))
                 .extracting(DrawnAct::name)
-                .containsExactly("Take CephFS down", "Set noout");
+                .containsExactly(
+                        "Record state before",
+                        "Take CephFS down",
+                        "Set noout",
+                        "Stop OSDs",
+                        "Stop MDS and managers",
+                        "Stop monitors");
     }
 
     @Test
@@ -136,6 +142,7 @@ class DrawnActTest {
     void ofAShippedRunbookComeAfterItsApprovalWhichIsNoConditionOfTheirs() {
         List<DrawnAct> acts = Shipped.RUNBOOKS.stream()
                 .flatMap(runbook -> acts(runbook.id(), runbook.resources()).stream())
+                .filter(act -> !act.bean().equals("runCheck"))
                 .toList();
 
         assertThat(acts).isNotEmpty().allSatisfy(act -> {

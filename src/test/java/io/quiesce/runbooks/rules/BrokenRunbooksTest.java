@@ -570,6 +570,7 @@ class BrokenRunbooksTest {
                 Rule.REFUSED_BY_ENGINE,
                 Rule.TOO_MANY_PATHS,
                 Rule.LIMIT_EXCEEDED,
+                Rule.UNUSABLE_SCRIPT,
                 Rule.SECOND_ABORT_HANDLER,
                 Rule.QUESTION_MISFIT));
         assertThat(mutations().map(Mutation::rule).collect(Collectors.toSet())).isEqualTo(ofFiles);

@@ -102,7 +102,7 @@ class RestartIT extends ScenarioIT {
         down.decide("approver", "Task_ConfirmForce", "confirm");
         assertThat(down.end()).isEqualTo("End_EnvironmentIsOff");
         assertThat(cautions.of(down.id()))
-                .filteredOn(Caution::isOpen)
+                .filteredOn(Caution::stillHolds)
                 .extracting(Caution::node)
                 .contains("ovs-m1");
         assertThat(checkNow().path("state").asText()).isEqualTo("serves-no-data");
@@ -112,7 +112,7 @@ class RestartIT extends ScenarioIT {
         run.approve();
         assertThat(run.shown("Task_ReviewDifferences", "differences").asText()).contains("ovs-m1", "unflushed data");
         assertThat(cautions.of(run.id()))
-                .filteredOn(Caution::isOpen)
+                .filteredOn(Caution::stillHolds)
                 .extracting(Caution::node)
                 .containsExactly("ovs-m1");
         hosts.mend("ovs-m1", "frozen-flush");
@@ -120,7 +120,7 @@ class RestartIT extends ScenarioIT {
 
         assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
         assertThat(cautions.of(run.id())).extracting(Caution::kind).containsOnly(Caution.Kind.ALL_CLEAR);
-        assertThat(cautions.of(down.id())).noneMatch(Caution::isOpen);
+        assertThat(cautions.of(down.id())).noneMatch(Caution::stillHolds);
         assertThat(hosts.snapshotsLeft()).isEmpty();
         JsonNode state = checkNow();
         assertThat(state.path("state").asText()).as(state.toString()).isEqualTo("serves-data");

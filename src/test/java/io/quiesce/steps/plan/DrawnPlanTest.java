@@ -156,11 +156,11 @@ class DrawnPlanTest {
     }
 
     @Test
-    void listsNoCheckThatTheStepWouldNotRun() {
+    void listsTheCheckThatACallRunsBeforeItsCommand() {
         DrawnAct act = PlanFixtures.act(
                 "Stop", "actByCommand", Map.of("nodes", "all", "command", "stop", "before", "ok-to-stop"));
 
-        assertThat(plan(act).rows()).extracting(DrawnRow::what).containsExactly("stop");
+        assertThat(plan(act).rows()).extracting(DrawnRow::what).containsExactly("ok-to-stop", "stop");
     }
 
     @Test

@@ -132,7 +132,7 @@ public final class OutstandingOfShutdown {
                 .ifPresent(run -> unflushed(run).forEach(data -> byNode.put(data.node(), data)));
         for (String run : cautions.runsWithOpen(cluster, UnflushedWrites.TOPIC)) {
             List<String> open = cautions.of(run).stream()
-                    .filter(Caution::isOpen)
+                    .filter(Caution::stillHolds)
                     .map(Caution::node)
                     .toList();
             unflushed(run).stream()
