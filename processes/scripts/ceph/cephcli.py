@@ -12,10 +12,11 @@ from plugin import Answer, Failure, NotHere, last_line, run
 TIMEOUT_SECONDS = 40
 CONTAINER_START_SECONDS = 60
 MAX_AT_ONCE = 6
-# Prints a command's error output, exit code and output. In a pipeline they run together, and `cat` keeps their order.
+# Prints a command's output, exit code and error output. In a pipeline they run together, and `cat` keeps their order.
+# Errors need a pipe of their own: Ceph makes it non-blocking, which would cut a long answer.
 ASK = r"""exec </dev/null
 ask() {
-  answer=$({ out=$("$@" </dev/null); printf '\n@@ exit %s\n%s' "$?" "$out"; } 2>&1)
+  answer=$({ err=$("$@" </dev/null 2>&1 >&3); printf '\n@@ exit %s\n%s' "$?" "$err"; } 3>&1)
   cat; printf '%s\n@@ end\n' "$answer"
 }"""
 ANSWER = re.compile(r"(.*?)\n@@ exit (\d+)\n(.*?)^@@ end\n", re.DOTALL | re.MULTILINE)
@@ -76,7 +77,7 @@ def _send(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
     lines = [" | ".join("ask " + " ".join(map(shlex.quote, command)) for command in stage) for stage in stages]
     seconds = sum(max(int(command[1]) for command in stage) for stage in stages)
     shell = run(way + ["sh", "-c", "\n".join([ASK] + lines)], CONTAINER_START_SECONDS + seconds)
-    answers = [Answer(int(code), out, err) for err, code, out in ANSWER.findall(shell.out)]
+    answers = [Answer(int(code), out, err) for out, code, err in ANSWER.findall(shell.out)]
     if len(answers) != sum(map(len, stages)):
         raise Failure(f"{' '.join(way[:2]) or 'sh'} exited with {shell.code}: {last_line(shell.err)}")
     return answers

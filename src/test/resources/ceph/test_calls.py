@@ -49,6 +49,11 @@ class Calls(unittest.TestCase):
         self.assertEqual(self.call("check-quorum.py")[0], 0)
         self.assertEqual((self.bin / "starts").read_text(), "shell\n")
 
+    def test_a_long_answer_arrives_although_ceph_makes_its_error_pipe_non_blocking(self):
+        self.install("ceph", f"""{sys.executable} -S -c 'import os; os.set_blocking(2, False); print(" " * 3000000)'\n{CEPH}""")
+
+        self.assertEqual(self.call("check-health.py")[0], 0)
+
     def test_no_quorum_is_critical(self):
         self.install("ceph", "echo timed out >&2; exit 1")
 
