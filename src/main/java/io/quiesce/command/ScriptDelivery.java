@@ -9,7 +9,8 @@ import java.util.TreeMap;
  * Turns a command with a script into a plain command, for a runner with a shell behind it. Pure.
  *
  * <p>Files and environment travel on standard input, which sudo passes on and which has no size limit. The node writes
- * the files to a folder in {@code .quiesce}. The interpreter reads them there, so they need no right to execute.
+ * the files to a folder in {@code .quiesce}. The interpreter reads them there, so they need no right to execute. Root's
+ * read-only scripts go to {@link #IN_MEMORY} instead, so that a check needs no disk and leaves nothing on one.
  *
  * <p>The shell removes the folder when it exits. If the shell is killed, the runner that kills it removes it. After a power
  * cut, the next script on that node does.
@@ -19,15 +20,22 @@ public final class ScriptDelivery {
     /** Follows the command's id in the name of the folder. */
     public static final String FOLDER_MARK = ".script-";
 
+    public static final String IN_MEMORY = "/run/quiesce-scripts/";
+
+    private static final String ON_DISK = "quiesce_folder=$PWD/" + Command.JOB_FOLDER + "\n";
+
+    private static final String IN_MEMORY_FOR_ROOT =
+            "if [ \"$HOME\" = /root ] && [ -O /run ] && [ -w /run ]; then quiesce_folder=" + IN_MEMORY + "; fi\n";
+
     // 126 is no answer of the script. The variable is set only if the whole input has arrived.
     private static final String RECEIVE = "quiesce_script=; eval \"$(cat)\"; [ -n \"$quiesce_script\" ] || exit 126; ";
 
     // A folder's name ends with the pid of its shell. Nodes may share a home, so it names the node too.
     private static final String PREPARE =
             """
-            for quiesce_script in %1$s*%2$s.*; do
+            for quiesce_script in "$quiesce_folder"*%1$s.*; do
             [ ! -d "$quiesce_script" ] || kill -0 "${quiesce_script##*.}" 2>/dev/null || rm -rf "$quiesce_script"; done
-            quiesce_script=$PWD/%1$s%3$s%2$s.$$
+            quiesce_script="$quiesce_folder"%2$s%1$s.$$
             trap 'rm -rf "$quiesce_script"' EXIT; trap 'exit 129' HUP; trap 'exit 141' PIPE; trap 'exit 143' TERM
             """;
 
@@ -39,7 +47,7 @@ public final class ScriptDelivery {
                 .map(call -> new Command(
                         command.id(),
                         line(call.script(), command.line()),
-                        input(call, target, command.id()),
+                        input(call, target, command),
                         command.kind(),
                         command.deadline(),
                         command.hostLocale(),
@@ -56,10 +64,12 @@ public final class ScriptDelivery {
     }
 
     /** One group in braces, so that the shell runs nothing of an input that was cut. */
-    private static String input(ScriptCall call, Target target, String id) {
+    private static String input(ScriptCall call, Target target, Command command) {
         String ofNode = FOLDER_MARK + Sha256.of(target.toString()).substring(0, 8);
         String name = call.script().name();
-        StringBuilder input = new StringBuilder("{\n" + PREPARE.formatted(Command.JOB_FOLDER, ofNode, id));
+        StringBuilder input = new StringBuilder("{\n" + ON_DISK)
+                .append(command.kind() == Command.Kind.READ ? IN_MEMORY_FOR_ROOT : "")
+                .append(PREPARE.formatted(ofNode, command.id()));
         input.append("(umask 077; mkdir -p ").append(path(name.substring(0, name.lastIndexOf('/'))));
         call.script()
                 .files()

@@ -187,10 +187,12 @@ final class Scripts {
             for w in 1 2 3 4 5; do if [ -n "$r" ]; then end KILL; fi; done;
             set -- $r; l=$#;
             if [ $l -eq 0 ] && [ -z "$x" ]; then rm -rf .quiesce/"$prefix"*; fi;
-            for w in .quiesce/"$prefix"FOLDER_MARK*; do if [ $l -eq 0 ] && [ -d "$w" ]; then rm -rf "$w"; fi; done;
+            for w in .quiesce/"$prefix"FOLDER_MARK* IN_MEMORY"$prefix"*; do
+            if [ $l -eq 0 ] && [ -d "$w" ]; then rm -rf "$w"; fi; done;
             echo $l
             """)
             .replace("FOLDER_MARK", ScriptDelivery.FOLDER_MARK)
+            .replace("IN_MEMORY", ScriptDelivery.IN_MEMORY)
             .replace("RUNNING", RUNNING)
             .replace("FIND", FIND);
 

@@ -1,6 +1,7 @@
 package io.quiesce.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,9 +31,13 @@ class ScriptDeliveryTest {
     }
 
     private int run(Command command) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("sh", "-c", command.line())
-                .directory(home.toFile())
-                .start();
+        return run(command, home);
+    }
+
+    private int run(Command command, Path homeVariable) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command.line()).directory(home.toFile());
+        builder.environment().put("HOME", homeVariable.toString());
+        Process shell = builder.start();
         try (OutputStream in = shell.getOutputStream()) {
             in.write(command.input().getBytes(StandardCharsets.UTF_8));
         }
@@ -60,6 +65,19 @@ class ScriptDeliveryTest {
         Files.createFile(home.resolve(".quiesce"));
 
         assertThat(run(delivery("n1", "exit 0"))).isEqualTo(126);
+    }
+
+    @Test
+    void aReadOnlyScriptOfRootNeedsNoDisk() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root") && Files.isWritable(Path.of("/run")));
+        Files.createFile(home.resolve(".quiesce"));
+
+        assertThat(run(delivery("n1", "printf %s \"$0\" > ran"), Path.of("/root")))
+                .isZero();
+
+        assertThat(Path.of(Files.readString(home.resolve("ran"))))
+                .startsWithRaw(Path.of(ScriptDelivery.IN_MEMORY))
+                .doesNotExist();
     }
 
     @Test

@@ -30,6 +30,8 @@ class HarmfulEditsTest {
 
     private static final String ESCALATES_FURTHER = "nothing acts behind it; the caller catches the same escalation";
 
+    private static final String SAME_STEP = "both choices lead back to the step, which reads the recorded decision";
+
     private static final String OWN_QUESTION = "no guard: only the editor knows what yes and no mean at Ask a person";
 
     private static final String ASKED_AGAIN = "nothing acts behind it; the next look finds the same and asks again";
@@ -62,6 +64,8 @@ class HarmfulEditsTest {
             entry("a condition inverted: ceph-return-host, personDecision == 'yes'", OWN_QUESTION),
             entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),
+            entry("a choice that leads where another one leads: run-command, failureDecision == 'retry'", SAME_STEP),
+            entry("a choice that leads where another one leads: run-command, failureDecision == 'wait'", SAME_STEP),
             entry("a boundary event taken off: wait-until, boundaryEvent", CAUGHT_BY_CALLER),
             entry("a boundary event taken off: run-command, boundaryEvent", CAUGHT_BY_CALLER),
             entry(
