@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
+import io.quiesce.basics.Json;
 import io.quiesce.execution.Diagrams;
 import io.quiesce.execution.api.Hang;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.ToldSteps;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.plan.ClusterState;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import java.net.URI;
@@ -93,6 +95,7 @@ class GaugesIT {
                 .filter(run -> !runs.isOver(run))
                 .forEach(run -> runtime.deleteProcessInstance(run, "the test is over"));
         jdbc.sql("delete from readiness").update();
+        jdbc.sql("delete from cluster_state").update();
     }
 
     /** Other tests share this application, so their leftovers may be counted too. */
@@ -114,6 +117,9 @@ class GaugesIT {
                 insert into readiness (cluster, runbook, node, by_timer, answer, reason, run_id, changed_by, checked_at)
                 values ('test-ovs', 'watched', 'n1', false, 'BLOCKED', '', '', '', current_timestamp)""")
                 .update();
+        jdbc.sql("insert into cluster_state (status_run, cluster, checked_at, body) values ('s', 'test-ovs', now(), ?)")
+                .param(Json.write(new ClusterState("test-ovs", "s", Instant.ofEpochSecond(1_000), List.of())))
+                .update();
         hang.awaitBegun(1);
         runs.awaitIncident(broken);
         runs.deploy(question());
@@ -127,6 +133,8 @@ class GaugesIT {
                         "quiesce_drain_left{cluster=\"test-ovs\",unit=\"volumes\"} 4.0",
                         "quiesce_readiness{answer=\"blocked\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 1.0",
                         "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
+                        "quiesce_cluster_state{cluster=\"test-ovs\",state=\"unknown\"} 1.0",
+                        "quiesce_cluster_state_timestamp_seconds{cluster=\"test-ovs\"} 1000.0",
                         "quiesce_engine_may_act 1.0"));
 
         String scraped = scraped();

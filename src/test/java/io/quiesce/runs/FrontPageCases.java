@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import org.camunda.bpm.engine.HistoryService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -76,6 +77,8 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(get("aude", "/").body()).doesNotContain("/start/", "/clusters/check");
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     default void frontPageListsTheLongestWaitsAndCountsTheRest() {
         String first = start("because");
@@ -150,6 +153,8 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(search.lastEnded("ovs-lab", 5).get("ovs-lab")).contains(earlier);
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     default void laterRunsDoNotHideAStoppedServer() {
         String stop = finish(start("because", "ovs-lab/ovs-m1"));
@@ -240,6 +245,8 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(get("olga", "/start/tidy-up?cluster=ovs-lab").statusCode()).isEqualTo(400);
     }
 
+    @Tag("matrix")
+    @Tag("ci")
     @Test
     default void theQueriesOfTheFrontPageDoNotGrowWithTheRuns(@Autowired Overview overview) {
         int[] queries = new int[2];
