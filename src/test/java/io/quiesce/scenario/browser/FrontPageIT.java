@@ -157,21 +157,6 @@ class FrontPageIT {
         pages.sees(By.className("q-lately"), "hosts-lab: Plan only");
     }
 
-    @Test
-    void oneLoginAndOneBarServeAllApplications() {
-        By current = By.cssSelector(".q-top [aria-current]");
-        pages.open(port, "/camunda/app/admin/default/#/groups");
-        pages.see(By.id("user")).sendKeys("admin");
-        pages.see(By.id("password")).sendKeys("lab", Keys.ENTER);
-        pages.sees(By.tagName("body"), "Auditors: read all runs");
-
-        for (String label : List.of("Cockpit", "Tasklist", "Lab, no real hosts", "Now")) {
-            pages.see(By.xpath("//header[@class='q-top']//a[.='" + label + "']"))
-                    .click();
-            pages.reads(current, label);
-        }
-    }
-
     private void logIn(String person) {
         pages.logIn(port, person, "lab");
     }

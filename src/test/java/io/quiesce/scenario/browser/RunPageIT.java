@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 
 /** People watch a run and look back at it, in a real browser. */
 class RunPageIT extends ScenarioIT {
@@ -98,5 +100,22 @@ class RunPageIT extends ScenarioIT {
         pages.sees(asked, "for operator");
         pages.see(asked).findElement(By.cssSelector(".q-more summary")).click();
         pages.sees(asked, "What Quiesce asks of the volumedrivers");
+    }
+
+    @Tag("matrix")
+    @Tag("ci")
+    @Test
+    void oneLoginAndOneBarServeAllApplications() {
+        By current = By.cssSelector(".q-top [aria-current]");
+        pages.open(port, "/camunda/app/admin/default/#/groups");
+        pages.see(By.id("user")).sendKeys("admin");
+        pages.see(By.id("password")).sendKeys("lab", Keys.ENTER);
+        pages.sees(By.tagName("body"), "Auditors: read all runs");
+
+        for (String label : List.of("Cockpit", "Tasklist", "Lab, no real hosts", "Now")) {
+            pages.see(By.xpath("//header[@class='q-top']//a[.='" + label + "']"))
+                    .click();
+            pages.reads(current, label);
+        }
     }
 }
