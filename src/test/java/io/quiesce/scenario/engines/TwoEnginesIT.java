@@ -50,12 +50,12 @@ class TwoEnginesIT {
     /** The first time, both start at the same moment. */
     @BeforeEach
     void startTheEnginesThatDoNotRun() {
-        shared.reset();
         for (String name : List.of("east", "west")) {
             engines.compute(name, (key, engine) -> engine != null && engine.isAlive() ? engine : shared.engine(name));
         }
         east = engines.get("east").awaitPort();
         west = engines.get("west").awaitPort();
+        shared.reset();
     }
 
     @AfterAll

@@ -149,8 +149,12 @@ class RestartIT extends ScenarioIT {
 
         Run run = restart();
 
-        assertThat(run.end()).isEqualTo("End_EnvironmentIsBack");
-        assertThat(run.variable("comparison")).startsWith("Nothing differs");
+        // only the skipped flush is left to review: its node stays off, so nothing proves it
+        assertThat(run.shown("Task_ReviewDifferences", "differences").asText())
+                .contains("unflushed data")
+                .doesNotContain("nginx", "web01");
+        run.decide("operator", "Task_ReviewDifferences", "accept");
+        assertThat(run.end()).isEqualTo("End_EnvironmentIsBackWithOpenIssues");
         assertThat(hosts.off()).containsExactly("ovs-e2");
         assertThat(startedMachines(hosts)).isNotEmpty().doesNotContain("ovs-e1 web01");
         assertThat(hosts.effects("service started"))
