@@ -25,8 +25,15 @@ public final class LeaseHeld extends RuntimeException {
                         + " cluster and gives it back on the page of that run.");
     }
 
+    static LeaseHeld notLent(String cluster, String parentId) {
+        return new LeaseHeld(cluster, "is not held by the series %s, or that series was stopped.".formatted(parentId));
+    }
+
     LeaseHeld(String cluster) {
-        super("Cluster %s was taken by another run at this very moment. Look who holds it and try again."
-                .formatted(cluster));
+        this(cluster, "was taken by another run at this very moment. Look who holds it and try again.");
+    }
+
+    private LeaseHeld(String cluster, String what) {
+        super("Cluster %s %s".formatted(cluster, what));
     }
 }

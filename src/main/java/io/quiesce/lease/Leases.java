@@ -6,17 +6,21 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Gives clusters to runs, one at a time. Thread-safe; works in the caller's transaction. */
+/** Gives clusters to runs, one at a time; a series lends its lock to one child at a time. Thread-safe; works in the caller's transaction. */
 @Component
 public final class Leases {
 
@@ -36,23 +40,82 @@ public final class Leases {
      * @throws LeaseHeld if another run holds it; a lease whose run no longer exists is taken over, with a note
      */
     public void take(Lease lease) {
-        Optional<Lease> holder = of(lease.cluster());
-        if (holder.isPresent()) {
-            Lease held = holder.get();
+        clear(lease.cluster(), lease.runId());
+        insert(lease.cluster(), lease, lease.runId(), null, null);
+    }
+
+    /**
+     * Takes further clusters for a run that holds a site. They are released with the site.
+     *
+     * @throws LeaseHeld if another run holds one; the caller's transaction must then take none
+     */
+    public void takeFor(Lease site, Collection<String> clusters) {
+        // two runs that insert in the same order cannot deadlock
+        for (String cluster : new TreeSet<>(clusters)) {
+            clear(cluster, site.runId());
+            Lease lease = new Lease(
+                    cluster,
+                    site.runId(),
+                    site.runbook(),
+                    site.person(),
+                    site.reason(),
+                    site.settings(),
+                    site.takenAt());
+            insert(cluster, lease, UUID.randomUUID().toString(), null, site.runId());
+        }
+    }
+
+    /**
+     * Lends a cluster that a run holds to one of its children.
+     *
+     * @throws LeaseHeld if the parent does not hold it, is cleaning up, or has lent it to another child
+     */
+    public void borrow(Lease lease, String parentId) {
+        String cluster = lease.cluster();
+        // the update waits for a clean-up that has begun, and makes a later one wait
+        int lends = jdbc.sql("update lease set lends = true where root_id = ? and lends and state = 'held'")
+                .param(parentId)
+                .update();
+        if (lends == 0
+                || row(cluster).filter(held -> held.runId().equals(parentId)).isEmpty()) {
+            throw LeaseHeld.notLent(cluster, parentId);
+        }
+        clearRow(loanKey(cluster), lease.runId());
+        insert(loanKey(cluster), lease, lease.runId(), parentId, null);
+    }
+
+    /** Lets no further child borrow from the run. */
+    public void stopLending(String runId) {
+        transcript.write(() -> jdbc.sql("update lease set lends = false where root_id = ?")
+                .param(runId)
+                .update());
+    }
+
+    /** No name of a cluster has a space. */
+    private static String loanKey(String cluster) {
+        return cluster + " lent";
+    }
+
+    private void clear(String cluster, String forRun) {
+        clearRow(cluster, forRun);
+        clearRow(loanKey(cluster), forRun);
+    }
+
+    private void clearRow(String key, String forRun) {
+        row(key).ifPresent(held -> {
             refusalBy(held).ifPresent(refusal -> {
                 throw refusal;
             });
             release(held.runId());
             transcript.note(
-                    lease.runId(),
+                    forRun,
                     "The lease on %s was taken over from the run %s of %s, which no longer exists."
                             .formatted(held.cluster(), held.runId(), held.person()));
-        }
-        try {
-            insert(lease);
-        } catch (DuplicateKeyException raced) {
-            throw new LeaseHeld(lease.cluster());
-        }
+        });
+    }
+
+    private Optional<Lease> row(String key) {
+        return select("select * from lease where lock_key = ?", key).optional();
     }
 
     /** Returns why a lease keeps other runs out; empty if its run is gone and has left nothing behind. */
@@ -65,23 +128,41 @@ public final class Leases {
                 : Optional.empty();
     }
 
-    private void insert(Lease lease) {
-        jdbc.sql(
-                        """
-                        insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)
-                        values (?, ?, ?, ?, ?, ?, ?, 'held')""")
-                .params(lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
-                .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
-                .update();
+    private void insert(String key, Lease lease, String rowId, @Nullable String lender, @Nullable String siteRun) {
+        try {
+            jdbc.sql(
+                            """
+                            insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
+                                lender, site_run, state)
+                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
+                    .params(key, lease.cluster(), rowId, lease.runbook(), lease.person(), lease.reason())
+                    .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
+                    .param(lender)
+                    .param(siteRun)
+                    .update();
+        } catch (DuplicateKeyException raced) {
+            throw new LeaseHeld(lease.cluster());
+        }
     }
 
+    /** Returns who holds the cluster: of a series the parent, or a child whose lock has outlived the parent. */
     public Optional<Lease> of(String cluster) {
-        return select("select * from lease where cluster = ?", cluster).optional();
+        return row(cluster).or(() -> row(loanKey(cluster)));
     }
 
-    /** All leases, by cluster. */
+    /** Returns the holder of each locked cluster, as {@link #of} does, by cluster. */
     public List<Lease> all() {
-        return select("select * from lease order by cluster").list();
+        return select(
+                        """
+                        select * from lease l
+                        where lender is null or not exists (select 1 from lease h where h.lock_key = l.cluster)
+                        order by cluster""")
+                .list();
+    }
+
+    /** Returns the lock of each run that holds or has borrowed one. */
+    public List<Lease> ofAllRuns() {
+        return select("select * from lease where site_run is null").list();
     }
 
     /**
@@ -91,7 +172,9 @@ public final class Leases {
      */
     public Lease ofRun(String runId) {
         return ofRunIfAny(runId)
-                .or(() -> select("select * from read_only_run where root_id = ?", runId)
+                .or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
+                        .param(runId)
+                        .query(Leases::read)
                         .optional())
                 .orElseThrow(() -> new IllegalStateException(
                         "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
@@ -177,13 +260,20 @@ public final class Leases {
     }
 
     private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
-        return jdbc.sql(sql).params(values).query(Leases::read);
+        return jdbc.sql(sql).params(values).query((row, index) -> {
+            String siteRun = row.getString("site_run");
+            return read(row, siteRun == null ? row.getString("root_id") : siteRun);
+        });
     }
 
     static Lease read(ResultSet row, int index) throws SQLException {
+        return read(row, row.getString("root_id"));
+    }
+
+    private static Lease read(ResultSet row, String runId) throws SQLException {
         return new Lease(
                 row.getString("cluster"),
-                row.getString("root_id"),
+                runId,
                 row.getString("runbook"),
                 row.getString("person"),
                 row.getString("reason"),

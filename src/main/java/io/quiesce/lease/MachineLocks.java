@@ -3,6 +3,7 @@ package io.quiesce.lease;
 import io.quiesce.transcript.Transcript;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -75,12 +76,13 @@ public final class MachineLocks {
 
     private Map<String, String> tryToTake(String runId, Collection<SeenMachine> machines) {
         Map<String, String> refusals = new TreeMap<>();
+        Set<String> ours = withLender(runId);
         // two runs that insert in the same order cannot deadlock
         Set<Key> free = new TreeSet<>(Comparator.comparing(Key::id).thenComparing(Key::name));
         for (SeenMachine seen : machines) {
             Key key = Key.of(seen);
             Optional<String> holder = holder(key);
-            if (!key.id().isEmpty() && !holder.equals(Optional.of(runId))) {
+            if (!key.id().isEmpty() && holder.filter(ours::contains).isEmpty()) {
                 holder.flatMap(this::refusalOrRelease)
                         .ifPresentOrElse(refusal -> refusals.put(seen.node(), refusal), () -> free.add(key));
             }
@@ -89,6 +91,16 @@ public final class MachineLocks {
             transaction.executeWithoutResult(status -> transcript.write(() -> free.forEach(key -> lock(key, runId))));
         }
         return refusals;
+    }
+
+    /** A child borrows the machines of its parent with the cluster. */
+    private Set<String> withLender(String runId) {
+        Set<String> runs = new HashSet<>(Set.of(runId));
+        runs.addAll(jdbc.sql("select lender from lease where root_id = ? and lender is not null")
+                .param(runId)
+                .query(String.class)
+                .set());
+        return runs;
     }
 
     private Optional<String> holder(Key key) {

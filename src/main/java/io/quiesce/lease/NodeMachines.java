@@ -69,6 +69,11 @@ public final class NodeMachines {
         return byNode("select * from machine where root_id = ? and approved_at is not null", runId);
     }
 
+    /** Returns the machines that a run saw for its first plan, approved or not, by node. */
+    public Map<String, NodeMachine> seen(String runId) {
+        return byNode("select * from machine where root_id = ?", runId);
+    }
+
     /** Returns the most recently approved machine of each node, across all runs. */
     public Map<String, NodeMachine> lastApproved(String cluster) {
         return byNode(

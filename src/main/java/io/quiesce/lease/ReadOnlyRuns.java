@@ -76,13 +76,14 @@ public final class ReadOnlyRuns {
                 .list();
     }
 
-    /** Returns the ids of the ended routine runs, except for the latest ones of each cluster and runbook. */
+    /** Returns the ids of the ended routine runs, except for children and the latest ones of each cluster and runbook. */
     public List<String> surplus(int latest) {
         String sql =
                 """
                 select root_id from (
                     select root_id, row_number() over (partition by cluster, runbook order by ended_at desc) as place
-                    from read_only_run where routine and ended_at is not null) ended
+                    from read_only_run r where routine and ended_at is not null
+                        and not exists (select 1 from child_run where child_id = r.root_id)) ended
                 where place > ?""";
         return jdbc.sql(sql)
                 .param(latest)

@@ -74,7 +74,7 @@ final class Reconciler {
     }
 
     private void checkLeases() {
-        for (Lease lease : leases.all()) {
+        for (Lease lease : leases.ofAllRuns()) {
             var run = runtime.createProcessInstanceQuery().processInstanceId(lease.runId());
             // a run that reached its end since the list was read gave its lease back in the same transaction
             if (run.count() == 0

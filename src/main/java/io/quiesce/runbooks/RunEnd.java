@@ -1,6 +1,7 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.execution.Work;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.questions.Respondent;
@@ -34,6 +35,7 @@ final class RunEnd {
     private final AbortedRuns aborted;
     private final List<RunOver> listeners;
     private final ReadOnlyEnds readOnly;
+    private final ChildRuns children;
 
     RunEnd(
             Leases leases,
@@ -41,12 +43,14 @@ final class RunEnd {
             Transcript transcript,
             AbortedRuns aborted,
             List<RunOver> listeners,
-            ReadOnlyEnds readOnly) {
+            ReadOnlyEnds readOnly,
+            ChildRuns children) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
         this.aborted = aborted;
         this.listeners = listeners;
+        this.children = children;
         this.readOnly = readOnly;
     }
 
@@ -66,6 +70,7 @@ final class RunEnd {
                     leases.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
+                children.keepEnd(runId, outcome);
                 log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
@@ -85,6 +90,7 @@ final class RunEnd {
 
     private void deleted(Lease lease, String person, @Nullable String reason) {
         leases.keepForCleaning(lease.runId());
+        children.keepEnd(lease.runId(), "");
         // an abort has already written its own note
         if (aborted.of(lease.runId()).isEmpty()) {
             log.info("run {} of {} on {} was deleted", lease.runId(), lease.runbook(), lease.cluster());

@@ -7,6 +7,7 @@ import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
 import io.quiesce.runbooks.questions.DecisionCheck;
+import io.quiesce.runbooks.questions.StandingApprovals;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
@@ -47,6 +48,7 @@ import org.springframework.stereotype.Component;
  *   <li>A service task whose delegate is a {@link Step} becomes a wait state.
  *   <li>A user task with the property {@code choices} gets its answer checked and kept.
  *   <li>A read-only run stops at any user task, which is never created.
+ *   <li>A standing approval that covers a plan takes the place of its task.
  *   <li>The results of checks join the plan when a run reaches its approval.
  *   <li>An end with the property {@code sets} sets that variable; an end of a run sets {@code outcome} to its own id.
  *   <li>A process that is not for Tasklist is a phase: it can be called, but not started by itself.
@@ -132,7 +134,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     @Override
     public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
         UserTaskActivityBehavior asking = (UserTaskActivityBehavior) activity.getActivityBehavior();
-        activity.setActivityBehavior(new UnlessReadOnly(asking, activity));
+        activity.setActivityBehavior(new AskIfNeeded(asking, activity));
         Map<String, String> properties = ElementProperties.of(element);
         if (properties.containsKey("choices")) {
             Choices choices = Choices.of(activity.getId(), properties);
@@ -152,12 +154,12 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         }
     }
 
-    /** The token of a read-only run waits here, without a task, until the run is ended. */
-    private final class UnlessReadOnly extends UserTaskActivityBehavior {
+    /** The token of a read-only run waits here, without a task, until the run is ended. Under a standing approval it passes. */
+    private final class AskIfNeeded extends UserTaskActivityBehavior {
 
         private final ActivityImpl activity;
 
-        UnlessReadOnly(UserTaskActivityBehavior asking, ActivityImpl activity) {
+        AskIfNeeded(UserTaskActivityBehavior asking, ActivityImpl activity) {
             super(asking.getTaskDecorator());
             this.activity = activity;
         }
@@ -165,8 +167,15 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         @Override
         public void performExecution(ActivityExecution execution) throws Exception {
             String runId = ((ExecutionEntity) execution).getRootProcessInstanceId();
-            if (!readOnly.getObject()
-                    .stopsAt(runId, execution, AskedQuestion.of(activity).orElse(Question.CUSTOM))) {
+            Question question = AskedQuestion.of(activity).orElse(Question.CUSTOM);
+            if (readOnly.getObject().stopsAt(runId, execution, question)) {
+                return;
+            }
+            if (question == Question.APPROVE_PLAN
+                    && execution.hasVariable("planHash")
+                    && beans.getBean(StandingApprovals.class).approve(runId, execution)) {
+                leave(execution);
+            } else {
                 super.performExecution(execution);
             }
         }

@@ -56,9 +56,9 @@ public final class ControllersInMemory {
 
     /** Gives a run the lease on this cluster. */
     public void hold(String cluster) {
-        jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
-                        + " values (?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
-                .params(cluster, "run of " + cluster)
+        jdbc.sql("insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)"
+                        + " values (?, ?, ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+                .params(cluster, cluster, "run of " + cluster)
                 .update();
     }
 }

@@ -11,7 +11,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Starts read-only runs from Java, in the caller's transaction. The caller checks the person's rights. A {@link
+ * Starts runs from Java, most of them read-only, in the caller's transaction. The caller checks the person's rights. A {@link
  * ReadOnlyRunOver} learns of the end, and {@code Plans} and {@code PlanViews} have the plan under the run's id.
  */
 @Component
@@ -62,8 +62,8 @@ public final class ReadOnlyStarts {
                 > 0;
     }
 
-    /** The engine records the authenticated name as the starter, and asks for the rights of its groups. */
-    private String start(String runbook, Map<String, Object> variables, String person) {
+    /** Starts any run. The engine records the person as its starter, and checks the rights of an operator. */
+    public String start(String runbook, Map<String, Object> variables, String person) {
         return new Respondent(person, OPERATOR).acts(identity.getObject(), () -> runtime.getObject()
                 .startProcessInstanceByKey(runbook, variables)
                 .getId());

@@ -31,7 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * stay, however old they are:
  *
  * <ul>
- *   <li>one that is active, holds its cluster, or still has work to do;
+ *   <li>one that is active, holds its cluster, still has work to do, or belongs to an active series;
  *   <li>one whose records a later run reads, see {@link NeededRuns};
  *   <li>the one that determines a cluster's state on the front page, see {@link LastRuns}.
  * </ul>
@@ -223,6 +223,8 @@ final class OldRuns {
         delete("command_output", OF_COMMANDS, run);
         delete("unread_command", OF_COMMANDS, run);
         EVIDENCE.forEach(table -> delete(table, "root_id = ?", run));
+        // its plan-only children become routine runs like any other, which are removed soon
+        delete("child_run", "parent_id = ?", run);
         delete("machine", OUTDATED_MACHINES, run);
         return true;
     }
@@ -231,6 +233,8 @@ final class OldRuns {
         String uses =
                 """
                 select (select count(*) from lease where root_id = :run)
+                     + (select count(*) from child_run c join ACT_RU_EXECUTION e on e.ID_ = c.parent_id
+                        where c.child_id = :run)
                      + (select count(*) from ACT_RU_EXECUTION where ROOT_PROC_INST_ID_ = :run)
                      + (select count(*) from work where root_id = :run
                         and state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))""";

@@ -2,6 +2,7 @@ package io.quiesce.runs.control;
 
 import io.quiesce.database.TransientErrors;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.visitor.Privilege;
@@ -40,7 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * authentication. The run's notes record who aborted it.
  */
 @Component
-public final class RunAbort {
+public final class RunAbort implements RunAborts {
 
     /** The message that the abort handler of each runbook waits for. */
     static final String MESSAGE = "Abort";
@@ -97,6 +98,16 @@ public final class RunAbort {
             return runId;
         });
         log.info("run {} was aborted by {}", runId, visitor.person());
+    }
+
+    @Override
+    public void tryToAbort(String runId, String person, String reason) {
+        try {
+            requireActive(runId);
+            abortDespiteRaces(runId, person, reason);
+        } catch (RunRefused notNow) {
+            log.debug("run {} is not aborted now: {}", runId, notNow.getMessage());
+        }
     }
 
     /** Returns the stripped reason. Refuses one that is missing or too long. */

@@ -4,6 +4,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.steps.plan.DrawnRow;
@@ -36,17 +37,28 @@ final class CleanUpRun implements Step {
     private final Plans plans;
     private final Leases leases;
     private final Transcript transcript;
+    private final Children children;
 
-    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript) {
+    CleanUpRun(CleanUp cleanUp, Plans plans, Leases leases, Transcript transcript, Children children) {
         this.cleanUp = cleanUp;
         this.plans = plans;
         this.leases = leases;
+        this.children = children;
         this.transcript = transcript;
     }
 
     @Override
     public Outcome run(StepContext context) {
         String runId = context.runId();
+        List<ChildRun> active = children.abortAll(context);
+        if (!active.isEmpty()) {
+            if (context.round() == 0) {
+                active.forEach(child -> context.note(
+                        "The run %s on %s is aborted too, unless it is past its point of no return. It is waited for."
+                                .formatted(child.id(), child.cluster())));
+            }
+            return Outcome.again(Pauses.after(context.waited(), PAUSE, MAX_PAUSE));
+        }
         CleanUpReport report = cleanUp.run(context);
         if (!report.goingOff().isEmpty()) {
             return waitFor(report.goingOff(), context);

@@ -3,6 +3,8 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.LeaseHeld;
 import io.quiesce.lease.Leases;
@@ -126,6 +128,7 @@ final class TakeLease implements JavaDelegate {
     private final Clock clock;
     private final ReadOnlyRuns readOnlyRuns;
     private final List<LockTaken> listeners;
+    private final ChildRuns children;
 
     TakeLease(
             StartCheck check,
@@ -135,7 +138,8 @@ final class TakeLease implements JavaDelegate {
             ObjectProvider<IdentityService> identity,
             Clock clock,
             ReadOnlyRuns readOnlyRuns,
-            List<LockTaken> listeners) {
+            List<LockTaken> listeners,
+            ChildRuns children) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -143,6 +147,7 @@ final class TakeLease implements JavaDelegate {
         this.identity = identity;
         this.clock = clock;
         this.readOnlyRuns = readOnlyRuns;
+        this.children = children;
         this.listeners = listeners;
     }
 
@@ -185,8 +190,10 @@ final class TakeLease implements JavaDelegate {
         String cluster = start.cluster();
         Lease lease = new Lease(
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
+        Optional<ChildRun> child = children.claim(lease, runbook.getId());
         readOnly.ifPresentOrElse(
-                kind -> readOnlyRuns.begin(lease, kind, isRoutine(lease, kind)), () -> lock(lease, runbook));
+                kind -> readOnlyRuns.begin(lease, kind, child.isPresent() || isRoutine(lease, kind)),
+                () -> lock(lease, runbook, child));
         transcript.indexStart(runId, start.node(), start.reason());
         execution.setProcessBusinessKey(
                 start.node().map(node -> cluster + "/" + node).orElse(cluster));
@@ -198,13 +205,17 @@ final class TakeLease implements JavaDelegate {
         execution.setVariable("planOnly", start.planOnly());
     }
 
-    private void lock(Lease lease, ProcessDefinition runbook) {
+    private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child) {
         try {
-            leases.take(lease);
+            child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
-        listeners.forEach(listener -> listener.taken(lease));
+        // a series on one cluster counts as one run
+        if (child.filter(its -> leases.ofRun(its.parentId()).cluster().equals(lease.cluster()))
+                .isEmpty()) {
+            listeners.forEach(listener -> listener.taken(lease));
+        }
     }
 
     private static boolean isRoutine(Lease lease, ReadOnlyRun.Kind kind) {

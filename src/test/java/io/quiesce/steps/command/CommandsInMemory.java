@@ -56,8 +56,8 @@ final class CommandsInMemory {
     CommandsInMemory() {
         kept.hold("test-ovs");
         // job directories are held only while the transcript's database shows a lock of the run
-        jdbc.sql("insert into lease (cluster, root_id, runbook, person, reason, settings, taken_at, state)"
-                        + " values ('test-ovs', ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
+        jdbc.sql("insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at, state)"
+                        + " values ('test-ovs', 'test-ovs', ?, 'r', 'p', '', '{}', current_timestamp, 'held')")
                 .param(RUN)
                 .update();
     }

@@ -1,0 +1,16 @@
+package io.quiesce.runbooks.questions;
+
+import java.util.Optional;
+
+/** An approval that a person gave before the run made its plan. It has a rule of its own for what it covers. */
+public interface StandingApproval {
+
+    /** Returns empty unless the run's current plan is covered. Runs in the transaction that reaches the approval. */
+    Optional<Grant> covering(String runId);
+
+    /**
+     * @param person who gave the approval
+     * @param comment what the record says about it
+     */
+    record Grant(String person, String comment) {}
+}

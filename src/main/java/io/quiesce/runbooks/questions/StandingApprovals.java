@@ -1,0 +1,98 @@
+package io.quiesce.runbooks.questions;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.basics.Json;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.runbooks.approval.PlanViews;
+import io.quiesce.runbooks.questions.StandingApproval.Grant;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Answer;
+import io.quiesce.transcript.decisions.Answer.AnsweredTask;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.transcript.decisions.Question;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Approves the first plan of a run without a task, if a {@link StandingApproval} covers it. The rules for a person's
+ * answer apply, and a plan that needs a second person is left to people.
+ */
+@Component
+public final class StandingApprovals {
+
+    private static final String APPROVE = "approve";
+
+    private final ObjectProvider<StandingApproval> approvals;
+    private final List<DecisionRule> rules;
+    private final Leases leases;
+    private final Plans plans;
+    private final PlanViews views;
+    private final Decisions decisions;
+
+    StandingApprovals(
+            ObjectProvider<StandingApproval> approvals,
+            List<DecisionRule> rules,
+            Leases leases,
+            Plans plans,
+            PlanViews views,
+            Decisions decisions) {
+        this.approvals = approvals;
+        this.rules = List.copyOf(rules);
+        this.leases = leases;
+        this.plans = plans;
+        this.views = views;
+        this.decisions = decisions;
+    }
+
+    /** Returns whether the plan is approved now. The token at the approval then has the answer, and may leave. */
+    public boolean approve(String runId, DelegateExecution token) {
+        Optional<Lease> lease = leases.ofRunIfAny(runId);
+        if (lease.isEmpty()
+                || plans.of(runId).filter(plan -> plan.lastAgreed().isEmpty()).isEmpty()) {
+            return false;
+        }
+        List<DecisionRule> applying = rules.stream()
+                .filter(rule -> rule.isFor(Question.APPROVE_PLAN, lease.get().runbook()))
+                .toList();
+        Optional<Grant> grant = approvals.stream()
+                .flatMap(approval -> approval.covering(runId).stream())
+                .findFirst()
+                .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));
+        grant.ifPresent(granted -> {
+            applying.forEach(rule -> rule.answered(runId, APPROVE, granted.person()));
+            record(runId, token, granted);
+        });
+        return grant.isPresent();
+    }
+
+    private static boolean allows(DecisionRule rule, String runId) {
+        return rule.whyNot(runId, APPROVE).isEmpty()
+                && rule.needsSecondPerson(runId, APPROVE).isEmpty();
+    }
+
+    private void record(String runId, DelegateExecution token, Grant grant) {
+        ObjectNode shown = Json.object();
+        views.stored(runId).ifPresent(view -> shown.set(PlanAtApproval.VARIABLE, view.forForm(runId)));
+        AnsweredTask task = new AnsweredTask(
+                runId,
+                token.getProcessInstanceId(),
+                token.getActivityInstanceId(),
+                token.getCurrentActivityId(),
+                Question.APPROVE_PLAN);
+        decisions.record(new Answer(
+                task,
+                grant.person(),
+                APPROVE,
+                grant.comment(),
+                shown.toString(),
+                DecisionScope.NONE,
+                Optional.empty()));
+        token.setVariable("decision", APPROVE);
+        token.setVariable("comment", grant.comment());
+    }
+}

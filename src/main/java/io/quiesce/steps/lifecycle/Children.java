@@ -1,0 +1,126 @@
+package io.quiesce.steps.lifecycle;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.basics.Json;
+import io.quiesce.basics.Starter;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.PlannedChild;
+import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.runbooks.RunAborts;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Decision;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Starts and aborts the child runs of a series. Each turn gets exactly one child, however often a step is repeated.
+ * A refused start throws an exception with a {@code Refusal} among its causes, and leaves nothing behind.
+ */
+@Component
+public final class Children {
+
+    private final ChildRuns children;
+    private final ReadOnlyStarts starts;
+    private final ReadOnlyRuns readOnlyRuns;
+    private final Leases leases;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final ObjectProvider<RunAborts> aborts;
+
+    Children(
+            ChildRuns children,
+            ReadOnlyStarts starts,
+            ReadOnlyRuns readOnlyRuns,
+            Leases leases,
+            Transcript transcript,
+            Decisions decisions,
+            ObjectProvider<RunAborts> aborts) {
+        this.children = children;
+        this.starts = starts;
+        this.readOnlyRuns = readOnlyRuns;
+        this.leases = leases;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.aborts = aborts;
+    }
+
+    /** @param variables the start variables, with cluster and reason; texts and booleans */
+    public ChildRun plan(StepContext context, String turn, String runbook, Map<String, ?> variables) {
+        return once(context, turn, () -> {
+            children.announce(context.runId(), turn, Json.write(variables), null);
+            starts.planOnly(runbook, variables, context.lease().person());
+        });
+    }
+
+    /** Starts the runbook of a plan-only child for real, with the same variables, under the parent's lock. */
+    public ChildRun start(StepContext context, String turn, PlannedChild planned) {
+        return once(context, turn, () -> {
+            String runbook = children.of(planned.runId())
+                    .filter(child -> child.parentId().equals(context.runId()))
+                    .flatMap(child -> readOnlyRuns.of(child.id()))
+                    .orElseThrow(() -> new IllegalStateException(
+                            "%s is no plan-only child of the run %s".formatted(planned.runId(), context.runId())))
+                    .lease()
+                    .runbook();
+            String variables = children.variables(planned.runId());
+            children.announce(context.runId(), turn, variables, planned);
+            starts.start(runbook, valuesOf(variables), context.lease().person());
+        });
+    }
+
+    private ChildRun once(StepContext context, String turn, Runnable start) {
+        if (children.of(context.runId(), turn).isEmpty()) {
+            transcript.write(() -> {
+                start.run();
+                // rolls the start back, inside the step's transaction, unless the child has claimed its turn
+                started(context, turn);
+            });
+        }
+        return started(context, turn);
+    }
+
+    private ChildRun started(StepContext context, String turn) {
+        return children.of(context.runId(), turn)
+                .orElseThrow(() ->
+                        new IllegalStateException("the runbook of %s does not begin with its lock".formatted(turn)));
+    }
+
+    private static Map<String, Object> valuesOf(String json) {
+        Map<String, Object> values = new HashMap<>();
+        for (Map.Entry<String, JsonNode> each :
+                Json.readTree("start variables", json).properties()) {
+            JsonNode value = each.getValue();
+            values.put(each.getKey(), value.isBoolean() ? value.booleanValue() : value.asText());
+        }
+        return values;
+    }
+
+    /**
+     * Lets the run start no further child, and aborts those that are active. A child past its point of no return goes
+     * on to its end.
+     *
+     * @return the children that are not over yet
+     */
+    List<ChildRun> abortAll(StepContext context) {
+        leases.stopLending(context.runId());
+        List<ChildRun> active = children.ofParent(context.runId()).stream()
+                .filter(child -> !child.planOnly() && child.endedAt() == null)
+                .toList();
+        if (!active.isEmpty()) {
+            String person = decisions
+                    .latest(context.runId(), decision -> decision.is("abort"))
+                    .map(Decision::person)
+                    .orElse(Starter.QUIESCE);
+            active.forEach(child -> aborts.getObject().tryToAbort(child.id(), person, "Its series was stopped."));
+        }
+        return active;
+    }
+}

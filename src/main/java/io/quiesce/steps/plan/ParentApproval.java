@@ -1,0 +1,104 @@
+package io.quiesce.steps.plan;
+
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.PlannedChild;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Surveyed;
+import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.questions.StandingApproval;
+import io.quiesce.transcript.Transcript;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** The approval of a series covers a child whose fresh plan stays within the plan that was approved for it. */
+@Component
+final class ParentApproval implements StandingApproval {
+
+    private static final int NAMED = 5;
+
+    private final ChildRuns children;
+    private final Plans plans;
+    private final NodeMachines machines;
+    private final ObjectProvider<Map<String, PlanSurvey>> surveys;
+    private final Transcript transcript;
+
+    ParentApproval(
+            ChildRuns children,
+            Plans plans,
+            NodeMachines machines,
+            ObjectProvider<Map<String, PlanSurvey>> surveys,
+            Transcript transcript) {
+        this.children = children;
+        this.plans = plans;
+        this.machines = machines;
+        this.surveys = surveys;
+        this.transcript = transcript;
+    }
+
+    @Override
+    public Optional<Grant> covering(String runId) {
+        ChildRun child = children.of(runId).orElse(null);
+        PlannedChild planned = child == null ? null : child.planned();
+        if (child == null || planned == null) {
+            return Optional.empty();
+        }
+        Optional<String> approver = plans.of(child.parentId()).map(StoredPlan::approvedBy);
+        List<PlanChange> changes = approver.isEmpty()
+                ? differs(child, "The plan of the series is not approved.")
+                : changes(child, planned);
+        if (!changes.isEmpty()) {
+            transcript.note(runId, "The approval of the series does not cover this plan. " + text(changes));
+            return Optional.empty();
+        }
+        return approver.map(person -> new Grant(person, "Approved with the series %s.".formatted(child.parentId())));
+    }
+
+    private List<PlanChange> changes(ChildRun child, PlannedChild planned) {
+        StoredPlan agreed = plans.of(planned.runId())
+                .filter(plan -> plan.hash().equals(planned.hash()))
+                .orElse(null);
+        StoredPlan now = plans.of(child.id()).orElseThrow();
+        PlanSurvey survey = surveys.getObject().get(now.survey());
+        if (agreed == null || survey == null) {
+            return differs(child, "The approved plan is no longer stored.");
+        }
+        if (!children.of(planned.runId()).map(ChildRun::definitionId).equals(Optional.of(child.definitionId()))) {
+            return differs(child, "Another version of the runbook or of its scripts was deployed.");
+        }
+        Class<? extends Surveyed> type = survey.plan();
+        List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
+        changes.addAll(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(now.body())));
+        changes.addAll(PlanChanges.beyond(
+                PlanBody.wholePlan(agreed.body(), type), planned.onlyNoted(), PlanBody.wholePlan(now.body(), type)));
+        return changes;
+    }
+
+    private List<PlanChange> otherMachines(String plannedId, String runId) {
+        Map<String, NodeMachine> before = machines.seen(plannedId);
+        return machines.seen(runId).values().stream()
+                .filter(now -> !now.equals(before.getOrDefault(now.node(), now)))
+                .map(now -> new PlanChange("differs", now.node(), "Another machine answers at its address."))
+                .toList();
+    }
+
+    private static List<PlanChange> differs(ChildRun child, String what) {
+        return List.of(new PlanChange("differs", child.cluster(), what));
+    }
+
+    private static String text(List<PlanChange> changes) {
+        String first = changes.stream()
+                .limit(NAMED)
+                .map(change -> "%s (%s): %s".formatted(change.where(), change.change(), change.what()))
+                .collect(Collectors.joining(" · "));
+        return changes.size() > NAMED ? "%s · and %d more".formatted(first, changes.size() - NAMED) : first;
+    }
+}
