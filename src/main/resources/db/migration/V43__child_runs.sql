@@ -6,9 +6,6 @@ update lease set cluster = lock_key;
 alter table lease alter column cluster set not null;
 -- In a loan: the run that has lent the lock. A loan outlives that run if its effect is unknown.
 alter table lease add column lender varchar(64);
--- In the lock of a site's cluster: the site's run. The row's own root_id then names no run.
-alter table lease add column site_run varchar(64);
-alter table lease add foreign key (site_run) references lease (root_id) on delete cascade;
 -- False once the holder cleans up, so that no child starts behind the clean-up.
 alter table lease add column lends boolean default true not null;
 
@@ -24,8 +21,6 @@ create table child_run (
     -- the plan-only run whose plan was approved for this child; null for a plan-only child
     planned_id    varchar(64),
     planned_hash  varchar(64),
-    -- the findings of that plan that the approver saw as mere notes, as JSON
-    only_noted    text,
     started_at    timestamp(3) with time zone not null,
     ended_at      timestamp(3) with time zone,
     outcome       varchar(255),

@@ -1,7 +1,5 @@
 package io.quiesce.lease;
 
-import io.quiesce.basics.Json;
-import io.quiesce.plan.Finding;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -46,12 +44,11 @@ public final class ChildRuns {
     public void announce(String parentId, String turn, String variables, @Nullable PlannedChild planned) {
         jdbc.sql(
                         """
-                        insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash, only_noted)
-                        values (?, ?, ?, ?, ?, ?, ?)""")
+                        insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash)
+                        values (?, ?, ?, ?, ?, ?)""")
                 .params(parentId, turn, variables, OffsetDateTime.now(clock))
                 .param(planned == null ? null : planned.runId())
                 .param(planned == null ? null : planned.hash())
-                .param(planned == null ? null : Json.write(planned.onlyNoted()))
                 .update();
     }
 
@@ -112,10 +109,6 @@ public final class ChildRuns {
 
     private static @Nullable PlannedChild planned(ResultSet row) throws SQLException {
         String id = row.getString("planned_id");
-        if (id == null) {
-            return null;
-        }
-        Finding[] onlyNoted = Json.read("the notes of a child run", row.getString("only_noted"), Finding[].class);
-        return new PlannedChild(id, row.getString("planned_hash"), List.of(onlyNoted));
+        return id == null ? null : new PlannedChild(id, row.getString("planned_hash"));
     }
 }

@@ -6,12 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
@@ -40,29 +37,9 @@ public final class Leases {
      * @throws LeaseHeld if another run holds it; a lease whose run no longer exists is taken over, with a note
      */
     public void take(Lease lease) {
-        clear(lease.cluster(), lease.runId());
-        insert(lease.cluster(), lease, lease.runId(), null, null);
-    }
-
-    /**
-     * Takes further clusters for a run that holds a site. They are released with the site.
-     *
-     * @throws LeaseHeld if another run holds one; the caller's transaction must then take none
-     */
-    public void takeFor(Lease site, Collection<String> clusters) {
-        // two runs that insert in the same order cannot deadlock
-        for (String cluster : new TreeSet<>(clusters)) {
-            clear(cluster, site.runId());
-            Lease lease = new Lease(
-                    cluster,
-                    site.runId(),
-                    site.runbook(),
-                    site.person(),
-                    site.reason(),
-                    site.settings(),
-                    site.takenAt());
-            insert(cluster, lease, UUID.randomUUID().toString(), null, site.runId());
-        }
+        clearRow(lease.cluster(), lease.runId());
+        clearRow(loanKey(lease.cluster()), lease.runId());
+        insert(lease.cluster(), lease, null);
     }
 
     /**
@@ -81,7 +58,7 @@ public final class Leases {
             throw LeaseHeld.notLent(cluster, parentId);
         }
         clearRow(loanKey(cluster), lease.runId());
-        insert(loanKey(cluster), lease, lease.runId(), parentId, null);
+        insert(loanKey(cluster), lease, parentId);
     }
 
     /** Lets no further child borrow from the run. */
@@ -94,11 +71,6 @@ public final class Leases {
     /** No name of a cluster has a space. */
     private static String loanKey(String cluster) {
         return cluster + " lent";
-    }
-
-    private void clear(String cluster, String forRun) {
-        clearRow(cluster, forRun);
-        clearRow(loanKey(cluster), forRun);
     }
 
     private void clearRow(String key, String forRun) {
@@ -128,17 +100,16 @@ public final class Leases {
                 : Optional.empty();
     }
 
-    private void insert(String key, Lease lease, String rowId, @Nullable String lender, @Nullable String siteRun) {
+    private void insert(String key, Lease lease, @Nullable String lender) {
         try {
             jdbc.sql(
                             """
                             insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
-                                lender, site_run, state)
-                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
-                    .params(key, lease.cluster(), rowId, lease.runbook(), lease.person(), lease.reason())
+                                lender, state)
+                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
+                    .params(key, lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
                     .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
                     .param(lender)
-                    .param(siteRun)
                     .update();
         } catch (DuplicateKeyException raced) {
             throw new LeaseHeld(lease.cluster());
@@ -162,7 +133,7 @@ public final class Leases {
 
     /** Returns the lock of each run that holds or has borrowed one. */
     public List<Lease> ofAllRuns() {
-        return select("select * from lease where site_run is null").list();
+        return select("select * from lease").list();
     }
 
     /**
@@ -172,9 +143,7 @@ public final class Leases {
      */
     public Lease ofRun(String runId) {
         return ofRunIfAny(runId)
-                .or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
-                        .param(runId)
-                        .query(Leases::read)
+                .or(() -> select("select * from read_only_run where root_id = ?", runId)
                         .optional())
                 .orElseThrow(() -> new IllegalStateException(
                         "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
@@ -260,20 +229,13 @@ public final class Leases {
     }
 
     private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
-        return jdbc.sql(sql).params(values).query((row, index) -> {
-            String siteRun = row.getString("site_run");
-            return read(row, siteRun == null ? row.getString("root_id") : siteRun);
-        });
+        return jdbc.sql(sql).params(values).query(Leases::read);
     }
 
     static Lease read(ResultSet row, int index) throws SQLException {
-        return read(row, row.getString("root_id"));
-    }
-
-    private static Lease read(ResultSet row, String runId) throws SQLException {
         return new Lease(
                 row.getString("cluster"),
-                runId,
+                row.getString("root_id"),
                 row.getString("runbook"),
                 row.getString("person"),
                 row.getString("reason"),

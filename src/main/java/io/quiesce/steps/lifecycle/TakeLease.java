@@ -211,9 +211,8 @@ final class TakeLease implements JavaDelegate {
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
-        // a series on one cluster counts as one run
-        if (child.filter(its -> leases.ofRun(its.parentId()).cluster().equals(lease.cluster()))
-                .isEmpty()) {
+        // a series counts as one run
+        if (child.isEmpty()) {
             listeners.forEach(listener -> listener.taken(lease));
         }
     }

@@ -77,8 +77,8 @@ final class ParentApproval implements StandingApproval {
         Class<? extends Surveyed> type = survey.plan();
         List<PlanChange> changes = new ArrayList<>(otherMachines(planned.runId(), child.id()));
         changes.addAll(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(now.body())));
-        changes.addAll(PlanChanges.beyond(
-                PlanBody.wholePlan(agreed.body(), type), planned.onlyNoted(), PlanBody.wholePlan(now.body(), type)));
+        changes.addAll(
+                PlanChanges.beyond(PlanBody.wholePlan(agreed.body(), type), PlanBody.wholePlan(now.body(), type)));
         return changes;
     }
 

@@ -10,7 +10,6 @@ import io.quiesce.runbooks.approval.PlanChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -35,23 +34,12 @@ final class PlanChanges {
     /**
      * Like {@link #between}, for an approval that covers less too: the stack may drop acts, as for a guest that has
      * stopped. The diagram's own rows must be the same, since a missing one may be a safeguard.
-     *
-     * @param onlyNoted findings of the agreed plan that the approver saw as notes, and so has not accepted
      */
-    static List<PlanChange> beyond(WholePlan agreed, List<Finding> onlyNoted, WholePlan now) {
+    static List<PlanChange> beyond(WholePlan agreed, WholePlan now) {
         boolean dropsActs = !without(agreed.plan().acts(), now.plan().acts()).isEmpty()
                 && without(now.plan().acts(), agreed.plan().acts()).isEmpty()
                 && new WholePlan(agreed.plan(), now.drawn()).hash().equals(agreed.hash());
-        List<PlanChange> changes = new ArrayList<>(dropsActs ? newFindings(agreed, now) : between(agreed, now));
-        now.findings().stream()
-                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
-                .filter(finding -> onlyNoted.stream().anyMatch(noted -> isAbout(noted, finding)))
-                .forEach(finding -> changes.add(changeOf(finding)));
-        return changes;
-    }
-
-    private static boolean isAbout(Finding one, Finding other) {
-        return one.subject().equals(other.subject()) && Objects.equals(one.code(), other.code());
+        return dropsActs ? newFindings(agreed, now) : between(agreed, now);
     }
 
     private static List<PlanChange> newFindings(Surveyed agreed, Surveyed now) {

@@ -37,6 +37,32 @@ class PlanChangesTest {
         return new Plan("same", List.of(), List.of(findings));
     }
 
+    private static List<PlanChange> beyond(Plan agreed, Plan now) {
+        return PlanChanges.beyond(new WholePlan(agreed, List.of()), new WholePlan(now, List.of()));
+    }
+
+    @Test
+    void aChildMayDoLessThanWasApprovedButNothingElse() {
+        assertThat(beyond(doing(STOP, OFF), doing(OFF))).isEmpty();
+        assertThat(beyond(doing(OFF), doing(STOP, OFF)))
+                .extracting(PlanChange::what)
+                .contains(STOP.what());
+        assertThat(beyond(doing(STOP), doing(OFF))).extracting(PlanChange::what).contains(OFF.what());
+        assertThat(beyond(doing(OFF), new Plan("another id", List.of(OFF), List.of())))
+                .hasSize(1);
+        assertThat(beyond(doing(STOP, OFF), new Plan("less", List.of(OFF), List.of(CLOCK))))
+                .hasSize(1);
+    }
+
+    @Test
+    void aChildMayNotLoseARowOfItsDiagram() {
+        DrawnRow row = new DrawnRow("p/Task", "Sync", List.of("e1"), "all", "sync", "", false, "");
+
+        assertThat(PlanChanges.beyond(
+                        new WholePlan(doing(STOP, OFF), List.of(row)), new WholePlan(doing(OFF), List.of())))
+                .isNotEmpty();
+    }
+
     @Test
     void equalPlansHaveNoChanges() {
         assertThat(between(doing(STOP, OFF), doing(STOP, OFF))).isEmpty();
