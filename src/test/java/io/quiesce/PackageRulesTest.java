@@ -130,6 +130,14 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "who holds a cluster depends on which runs exist and on nothing that a run does"),
                 new Knowledge(
+                        "series",
+                        List.of("lease", "plan", "transcript"),
+                        List.of(
+                                "org.springframework.jdbc..",
+                                "org.springframework.stereotype..",
+                                "org.springframework.transaction.."),
+                        "how far a series has come is told from its child runs, whatever they do"),
+                new Knowledge(
                         "execution",
                         List.of("command", "inventory", "lease", "plan", "transcript"),
                         List.of(
@@ -152,6 +160,7 @@ class PackageRulesTest {
                                 "plan",
                                 "power",
                                 "runbooks",
+                                "series",
                                 "transcript",
                                 "execution"),
                         OF_STEPS,

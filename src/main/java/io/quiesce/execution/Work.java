@@ -111,6 +111,11 @@ public final class Work {
         }
     }
 
+    /** Cuts short the pause of a run's postponed work, once Camunda's transaction is committed. */
+    public void wake(String runId) {
+        rows.makeDue(runId).forEach(id -> afterCommit(() -> workers.submit(id)));
+    }
+
     /** Cancels the work that ran alongside a user task. Its thread is interrupted after the commit. */
     public void endBeside(ExecutionEntity question, String bean) {
         rows.openBeside(question.getProcessInstanceId(), question.getActivityId(), bean)

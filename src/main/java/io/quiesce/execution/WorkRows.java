@@ -192,6 +192,13 @@ final class WorkRows {
         return ids("select id from work where state = 'QUEUED' and due_at <= ? order by due_at limit " + limit, now());
     }
 
+    /** Makes the queued work of a run due now, and returns it. */
+    List<String> makeDue(String runId) {
+        statement("update work set due_at = ? where root_id = ? and state = 'QUEUED'", now(), runId)
+                .update();
+        return ids("select id from work where root_id = ? and state = 'QUEUED'", runId);
+    }
+
     /** Whether the run has queued work that has been due for at least this long. */
     boolean isDueFor(String runId, Duration time) {
         String sql = "select count(*) from work where root_id = ? and state = 'QUEUED' and due_at <= ?";

@@ -5,7 +5,9 @@ import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.execution.ScheduledTasks.Chore;
 import io.quiesce.execution.engines.WorkSettings;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -31,6 +33,10 @@ final class Workers implements SmartLifecycle {
     private final Tokens tokens;
     private final ScheduledTasks scheduledTasks;
     private final ExecutorService threads;
+
+    /** The latest timer of each postponed piece of work. Work that was woken early has an older one, which must not count. */
+    private final Map<String, Object> timers = new ConcurrentHashMap<>();
+
     private volatile boolean ready;
     private volatile boolean stopping;
 
@@ -90,10 +96,20 @@ final class Workers implements SmartLifecycle {
     private void run(Flight flight, WorkItem item) {
         Optional<Duration> pause = runner.run(flight, item, () -> stopping || flight.isCancelled());
         try {
-            pause.ifPresent(delay -> scheduledTasks.runAfter(delay, () -> submit(item.id())));
+            pause.ifPresent(delay -> submitAfter(delay, item.id()));
         } catch (RejectedExecutionException closing) {
             log.debug("work {} is left for the next start", item.id());
         }
+    }
+
+    private void submitAfter(Duration delay, String id) {
+        Object timer = new Object();
+        timers.put(id, timer);
+        scheduledTasks.runAfter(delay, () -> {
+            if (timers.remove(id, timer)) {
+                submit(id);
+            }
+        });
     }
 
     void poll() {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param planned what was approved for the child; null if it is plan-only
  * @param endedAt null until the run is over and cleaned up
  * @param outcome the id of the run's end; empty while it is active, if it was deleted, and if it is plan-only
+ * @param good whether that end has {@code result=good}
  */
 public record ChildRun(
         String id,
@@ -21,7 +22,8 @@ public record ChildRun(
         @Nullable PlannedChild planned,
         Instant startedAt,
         @Nullable Instant endedAt,
-        String outcome) {
+        String outcome,
+        boolean good) {
 
     public boolean planOnly() {
         return planned == null;

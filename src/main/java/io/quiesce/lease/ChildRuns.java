@@ -62,9 +62,9 @@ public final class ChildRuns {
     }
 
     /** Does nothing unless the run is a child. */
-    public void keepEnd(String runId, String outcome) {
-        jdbc.sql("update child_run set ended_at = ?, outcome = ? where child_id = ? and ended_at is null")
-                .params(OffsetDateTime.now(clock), outcome, runId)
+    public void keepEnd(String runId, String outcome, boolean good) {
+        jdbc.sql("update child_run set ended_at = ?, outcome = ?, good = ? where child_id = ? and ended_at is null")
+                .params(OffsetDateTime.now(clock), outcome, good, runId)
                 .update();
     }
 
@@ -104,7 +104,8 @@ public final class ChildRuns {
                 planned(row),
                 row.getObject("started_at", OffsetDateTime.class).toInstant(),
                 over == null ? null : over.toInstant(),
-                Objects.toString(row.getString("outcome"), ""));
+                Objects.toString(row.getString("outcome"), ""),
+                row.getBoolean("good"));
     }
 
     private static @Nullable PlannedChild planned(ResultSet row) throws SQLException {

@@ -4,13 +4,17 @@ import io.quiesce.execution.Work;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +67,7 @@ final class RunEnd {
             readOnly.reachedAnEnd(process);
         }
         readOnly.ended(runId, reachedAnEnd(process));
+        children.of(runId).ifPresent(child -> work.wake(child.parentId()));
         leases.ofRunIfAny(runId).ifPresent(lease -> {
             if (reachedAnEnd(process)) {
                 listeners.forEach(listener -> listener.over(runId));
@@ -70,13 +75,19 @@ final class RunEnd {
                     leases.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
-                children.keepEnd(runId, outcome);
+                children.keepEnd(runId, outcome, isGood(process, outcome));
                 log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
                 deleted(lease, person.name(), process.getDeleteReason());
             }
         });
+    }
+
+    private static boolean isGood(ExecutionEntity process, String outcome) {
+        ModelElementInstance reached = process.getBpmnModelInstance().getModelElementById(outcome);
+        return reached instanceof EndEvent end
+                && ExtensionProperty.of(end, "result").equals(Optional.of("good"));
     }
 
     private static boolean reachedAnEnd(ExecutionEntity process) {
@@ -90,7 +101,7 @@ final class RunEnd {
 
     private void deleted(Lease lease, String person, @Nullable String reason) {
         leases.keepForCleaning(lease.runId());
-        children.keepEnd(lease.runId(), "");
+        children.keepEnd(lease.runId(), "", false);
         // an abort has already written its own note
         if (aborted.of(lease.runId()).isEmpty()) {
             log.info("run {} of {} on {} was deleted", lease.runId(), lease.runbook(), lease.cluster());

@@ -108,7 +108,7 @@ class LentLocksTest {
                 .isInstanceOf(DuplicateKeyException.class);
 
         leases.keepForCleaning("child");
-        children.keepEnd("child", "");
+        children.keepEnd("child", "", false);
         assertThat(children.of("series", "1").orElseThrow().endedAt()).isNull();
         leases.release("child");
         assertThat(children.of("series", "1").orElseThrow().endedAt()).isNotNull();

@@ -53,6 +53,8 @@ final class OldRuns {
             "leave_record",
             "drawn_record",
             "check_record",
+            "series_turn",
+            "series",
             "bug_report_log",
             "bug_report",
             "aborted_run",
