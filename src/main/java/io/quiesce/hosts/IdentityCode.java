@@ -7,6 +7,7 @@ import java.util.List;
 /** The findings about which machine answers at the address of a node. */
 public enum IdentityCode implements FindingCode {
     NO_ID("The node does not say who it is: neither /etc/openvstorage_id nor /etc/machine-id can be read."),
+    NO_BOOT_ID("The node has no /proc/sys/kernel/random/boot_id, so its reboot could not be proved."),
     ENGINE_HOST("Quiesce itself runs on this node; it would switch itself off."),
     SAME_MACHINE("These are one and the same machine: each is {machine}.", "machine"),
     NAME_OF_OTHER_NODE(

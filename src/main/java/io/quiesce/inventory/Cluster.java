@@ -53,6 +53,11 @@ public record Cluster(
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
     }
 
+    /** Returns the reboot settings of a node; the defaults if the cluster has no such node. */
+    public RebootSettings rebootOf(String node) {
+        return node(node).map(Node::reboot).orElse(RebootSettings.DEFAULTS);
+    }
+
     public List<String> nodeNames() {
         return nodes.stream().map(Node::name).toList();
     }

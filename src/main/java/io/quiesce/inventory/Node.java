@@ -1,5 +1,7 @@
 package io.quiesce.inventory;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,9 +13,17 @@ import java.util.Set;
  * @param port the SSH port, 1 to 65535
  * @param roles the roles according to the inventory; the actual roles are read from the node
  * @param power empty if the inventory gives no power control; the node can then only be asked to shut down
+ * @param facts the node's own facts, such as its rack, without those of its cluster
  */
 public record Node(
-        String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<PowerControl> power) {
+        String name,
+        String address,
+        int port,
+        Set<Role> roles,
+        SshAccess ssh,
+        Optional<PowerControl> power,
+        Map<String, List<String>> facts,
+        RebootSettings reboot) {
 
     public Node {
         Names.require("node", name);
@@ -21,6 +31,12 @@ public record Node(
             throw new IllegalArgumentException("the port of %s is %d, expected 1 to 65535".formatted(name, port));
         }
         roles = Set.copyOf(roles);
+        facts = Map.copyOf(facts);
+    }
+
+    /** A node without facts and reboot settings. */
+    public Node(String name, String address, int port, Set<Role> roles, SshAccess ssh, Optional<PowerControl> power) {
+        this(name, address, port, roles, ssh, power, Map.of(), RebootSettings.DEFAULTS);
     }
 
     /** A node without power control. */

@@ -44,12 +44,16 @@ final class ApplicationReader {
 
     private String line(Fields fields, String key) {
         return fields.require(key, Application.EXPECTED_LINE)
-                .flatMap(at ->
-                        at.text(Application.EXPECTED_LINE, Application::isLine).flatMap(line -> filled(at, line)))
+                .flatMap(at -> line(at, facts))
                 .orElse(InventoryReader.UNREAD);
     }
 
-    private Optional<String> filled(Branch at, String line) {
+    /** Reads a command line and fills the facts in; empty after a fault. */
+    static Optional<String> line(Branch at, Map<String, List<String>> facts) {
+        return at.text(Application.EXPECTED_LINE, Application::isLine).flatMap(line -> filled(at, line, facts));
+    }
+
+    private static Optional<String> filled(Branch at, String line, Map<String, List<String>> facts) {
         try {
             String filled = FilledLine.of(line).with(facts);
             if (Application.isLine(filled)) {

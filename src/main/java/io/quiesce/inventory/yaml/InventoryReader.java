@@ -38,10 +38,10 @@ final class InventoryReader {
     static final String UNREAD = "unread";
 
     private static final String[] CLUSTER_KEYS = {
-        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule"
+        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot"
     };
     private static final String[] NODE_KEYS = {
-        "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo"
+        "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot"
     };
 
     private final Grammar grammar;
@@ -85,13 +85,14 @@ final class InventoryReader {
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
         SshLevel ssh = ssh(fields).over(above);
 
+        Map<String, List<String>> facts = facts(fields);
+        RebootReader reboot = new RebootReader(fields, facts);
         Map<String, String> nodeNames = new HashMap<>();
         List<Node> nodes = members(fields, "nodes", "a list of at least one node").stream()
-                .map(it -> node(it, stack, ssh, defaults, nodeNames))
+                .map(it -> node(it, stack, ssh, defaults, nodeNames, reboot))
                 .toList();
         stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
         List<VPool> vpools = vpools(fields, stack);
-        Map<String, List<String>> facts = facts(fields);
         List<Application> applications = applications(fields, new ApplicationReader(nodes, facts));
         Schedule schedule = new ScheduleReader(stack, nodes).read(fields);
         return new Cluster(name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications, facts, schedule);
@@ -127,7 +128,12 @@ final class InventoryReader {
     }
 
     private Node node(
-            Branch at, Optional<Stack> stack, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
+            Branch at,
+            Optional<Stack> stack,
+            SshLevel above,
+            SshLevel.Defaults defaults,
+            Map<String, String> names,
+            RebootReader reboot) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
         Optional<HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
@@ -140,7 +146,16 @@ final class InventoryReader {
             requireOwnAddress(fields, place.get().host(), port);
         }
         String host = place.map(HostAndPort::host).orElse(UNREAD);
-        return new Node(name, host, Math.max(port, 1), roles, ssh.complete(defaults), control);
+        Map<String, List<String>> facts = facts(fields);
+        return new Node(
+                name,
+                host,
+                Math.max(port, 1),
+                roles,
+                ssh.complete(defaults),
+                control,
+                facts,
+                reboot.read(fields, facts));
     }
 
     /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */

@@ -53,6 +53,7 @@ final class OldRuns {
             "leave_record",
             "drawn_record",
             "check_record",
+            "node_reboot",
             "bug_report_log",
             "bug_report",
             "aborted_run",

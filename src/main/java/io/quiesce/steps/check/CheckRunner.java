@@ -6,6 +6,7 @@ import io.quiesce.command.FilledLine;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.CheckOutput;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.plan.CheckOrder;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.RecordedCheck;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
@@ -44,31 +46,35 @@ final class CheckRunner {
     }
 
     /**
-     * Returns no result for a node that people have skipped.
+     * Returns no result for a node that people have skipped, or that lacks the health check that the order names.
      *
      * @throws CheckNotSent if the check has no node to run on, or its line cannot be filled in
      */
     RecordedCheck run(StepContext context, String id, String name, CheckOrder order) {
         RunScope scope = RunScope.of(context);
-        List<Target> targets = targets(scope, order, skippedHosts.of(context.runId()));
+        List<Target> chosen = targets(scope, order, skippedHosts.of(context.runId()));
         Map<String, List<String>> placeholders = values.of(scope);
         CommandInputs.valueFault(order.command(), scope, placeholders).ifPresent(fault -> {
             throw new CheckNotSent(fault);
         });
         Duration deadline = Collections.min(List.of(order.within(), MAX_TRY));
+        boolean isHealth = order.command().equals(RebootSettings.HEALTH_CHECK);
+        Function<String, Optional<String>> lineOf = node ->
+                isHealth ? scope.cluster().rebootOf(node).health() : Optional.of(filled(order, placeholders, node));
         Map<Target, Command> commands = new HashMap<>();
-        targets.forEach(target ->
-                commands.put(target, Command.read("check", filled(order, placeholders, target.node()), deadline)));
+        chosen.forEach(target -> lineOf.apply(target.node())
+                .ifPresent(line -> commands.put(target, Command.read("check", line, deadline))));
+        List<Target> targets = chosen.stream().filter(commands::containsKey).toList();
         RunScripts scripts = deployedScripts.of(context);
         Function<Target, CommandResult> ask =
                 target -> scripts.runner().run(target, Objects.requireNonNull(commands.get(target)));
 
         CheckOutput output = new CheckOutput(name, scope.cluster());
-        List<CheckResult> results = order.asksEvery()
+        List<CheckResult> results = order.asksEvery() || targets.isEmpty()
                 ? ofEach(context, output, targets, ask)
                 : List.of(output.ofCluster(scripts.firstAnswer(order.command(), targets, ask, CheckOutput::isAnswer)));
-        String line =
-                filled(order, placeholders, targets.size() == 1 ? targets.get(0).node() : "NODE");
+        String line = lineOf.apply(targets.size() == 1 ? targets.get(0).node() : "NODE")
+                .orElse(order.command());
         return new RecordedCheck(id, name, order, line, context.now(), results);
     }
 

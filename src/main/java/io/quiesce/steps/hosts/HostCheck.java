@@ -19,11 +19,11 @@ import io.quiesce.steps.support.SharedSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -47,6 +47,7 @@ public final class HostCheck {
     private final EngineHost engineHost;
     private final RunningApplications applications;
     private final PresenceProbe presenceProbe;
+    private final PlannedReboots reboots;
 
     HostCheck(
             ChosenNodes nodes,
@@ -58,7 +59,8 @@ public final class HostCheck {
             OwnControllers controllers,
             EngineHost engineHost,
             RunningApplications applications,
-            PresenceProbe presenceProbe) {
+            PresenceProbe presenceProbe,
+            PlannedReboots reboots) {
         this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
@@ -69,6 +71,7 @@ public final class HostCheck {
         this.engineHost = engineHost;
         this.applications = applications;
         this.presenceProbe = presenceProbe;
+        this.reboots = reboots;
     }
 
     /**
@@ -84,9 +87,10 @@ public final class HostCheck {
                 .toList();
     }
 
-    /** Checks every node, for a runbook that has no probes of a stack. */
+    /** Checks the nodes of the cluster, for a runbook that has no probes of a stack. */
     public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
-        List<String> all = context.cluster().nodeNames();
+        List<String> all =
+                PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
         return check(context, all, List.of(), mayBeOff).stream().sorted().toList();
     }
 
@@ -98,11 +102,13 @@ public final class HostCheck {
         List<DrawnAct> acts = diagrams.of(runId).acts();
         List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
         Map<Target, InspectedHost> up = new TreeMap<>();
+        Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
         NeededPrograms programs = new NeededPrograms(acts, scope);
         probe.at(scope.targets(List.copyOf(probed)), programs.byNode(), runner).forEach((target, reading) -> {
             reading.asOptional().ifPresent(host -> up.put(target, host));
             if (!scope.leaveOut().has(target.node())) {
-                findings.addAll(findingsOf(target.node(), reading, mayBeOff, programs));
+                findings.addAll(
+                        findingsOf(target.node(), reading, mayBeOff && !rebooting.contains(target.node()), programs));
             }
         });
         findings.addAll(machines.keep(
@@ -112,18 +118,25 @@ public final class HostCheck {
         findings.addAll(applications.findings(scope, RunningApplications.nodes(acts, scope, answering), runner));
         Set<String> going = goingOff(acts, scope);
         goingOff.stream().filter(node -> !scope.leaveOut().has(node)).forEach(going::add);
-        findings.addAll(beforeOff(scope, going, up.values(), runner));
+        findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
+        findings.addAll(reboots.findings(context, scope, acts, answering));
         findings.addAll(leftOut(scope, runner));
         return findings;
     }
 
     private List<Finding> beforeOff(
-            RunScope scope, Set<String> going, Collection<InspectedHost> up, CommandRunner runner) {
-        if (going.isEmpty()) {
-            return List.of();
-        }
+            RunScope scope,
+            Set<String> going,
+            Set<String> rebooting,
+            Collection<InspectedHost> up,
+            CommandRunner runner) {
+        Set<String> goingDown = new HashSet<>(going);
+        goingDown.addAll(rebooting);
         List<Identity> identities = up.stream().map(InspectedHost::identity).toList();
-        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, going, engineHost.ids()));
+        List<Finding> findings = new ArrayList<>(Identity.beforeOff(identities, goingDown, engineHost.ids()));
+        if (going.isEmpty()) {
+            return findings;
+        }
         // a swapped BMC shows at both of its nodes, so the nodes that stay on count too
         controllers.beforeShutdown(scope.cluster().name(), runner).stream()
                 .filter(finding -> !scope.leaveOut().has(finding.subject()))
@@ -144,13 +157,7 @@ public final class HostCheck {
 
     /** Returns the nodes that the diagram shuts down. */
     static Set<String> goingOff(List<DrawnAct> acts, RunScope scope) {
-        Set<String> going = new TreeSet<>();
-        for (DrawnAct act : acts) {
-            if (act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS)) {
-                going.addAll(scope.remainingNodes(act.inputs().getOrDefault("nodes", "")));
-            }
-        }
-        return going;
+        return PlannedReboots.nodesOf(SharedSteps.SHUT_DOWN_HOSTS, acts, scope);
     }
 
     static List<Finding> findingsOf(

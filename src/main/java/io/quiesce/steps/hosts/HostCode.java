@@ -7,6 +7,10 @@ import java.util.List;
 /** The findings of the host check that every stack shares. */
 public enum HostCode implements FindingCode {
     NO_ANSWER("The node does not answer: {reason}.", "reason"),
+    NO_REBOOT_COMMAND(
+            "The run was started with {variable}, but the inventory has no reboot.{key} for this node.",
+            "key",
+            "variable"),
     CLOCK_SKEW("The clock is off by at least {seconds} s.", "seconds"),
     PROGRAMS_SEEM_MISSING("Programs seem to be missing that commands of the diagram call: {programs}.", "programs"),
     INTERPRETER_MISSING(

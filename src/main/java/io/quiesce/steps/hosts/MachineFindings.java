@@ -52,12 +52,12 @@ public final class MachineFindings {
     }
 
     /** Whether two probes saw the same machine. An id or a name counts only if both probes have it. */
-    static boolean isSame(NodeMachine one, NodeMachine other) {
+    public static boolean isSame(NodeMachine one, NodeMachine other) {
         return (one.id().isEmpty() || other.id().isEmpty() || one.id().equals(other.id()))
                 && (one.name().isEmpty() || other.name().isEmpty() || isCalled(one.name(), other.name()));
     }
 
-    static String description(NodeMachine machine) {
+    public static String description(NodeMachine machine) {
         String name = machine.name().isEmpty() ? "a machine without a name" : machine.name();
         return machine.id().isEmpty() ? name : name + " (" + machine.id() + ")";
     }

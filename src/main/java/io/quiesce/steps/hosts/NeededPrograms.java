@@ -2,6 +2,7 @@ package io.quiesce.steps.hosts;
 
 import io.quiesce.command.Programs;
 import io.quiesce.command.Script;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.support.RunScope;
@@ -35,6 +36,7 @@ final class NeededPrograms {
     private void add(DrawnAct act, String input, List<String> nodes) {
         Optional<Script> script = act.script(input);
         Set<String> programs = Programs.of(act.input(input));
+        programs.remove(RebootSettings.HEALTH_CHECK);
         script.ifPresent(one -> {
             String interpreter = one.interpreter().get(0);
             programs.remove(one.name());

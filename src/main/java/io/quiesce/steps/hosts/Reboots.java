@@ -106,6 +106,12 @@ public final class Reboots {
         }
     }
 
+    /** Accepts the boot into which the run has rebooted a node, so that later changes pass. */
+    public void accept(String runId, SeenMachine seen) {
+        boots.replace(runId, seen);
+        boots.setRebootRequested(runId, seen.node(), false);
+    }
+
     private Set<String> accepted(String runId) {
         return decisions.objects(runId, decision -> decision.is(Decision.RETRY));
     }

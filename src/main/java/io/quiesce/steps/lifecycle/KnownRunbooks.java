@@ -88,13 +88,20 @@ public final class KnownRunbooks implements Originals {
      * @throws StartRefused if one is missing, unknown or wrong
      */
     StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
+        return checkStart(runbook, given, Map.of());
+    }
+
+    /** @param ofSteps the variables that the runbook takes because of its steps */
+    StartVariables checkStart(String runbook, Map<String, @Nullable Object> given, Map<String, StartSetting> ofSteps) {
         Optional<Map<String, StartSetting>> known = settingsOf(runbook);
         if (known.isEmpty()) {
             String example = settings.keySet().iterator().next();
             throw new StartRefused("The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
                     .formatted(runbook, String.join(", ", settings.keySet()), example));
         }
-        return StartVariables.of(runbook, known.get(), given);
+        Map<String, StartSetting> all = new TreeMap<>(ofSteps);
+        all.putAll(known.get());
+        return StartVariables.of(runbook, all, given);
     }
 
     private Optional<Map<String, StartSetting>> settingsOf(String runbook) {

@@ -6,7 +6,9 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.StartRefused;
+import io.quiesce.steps.support.StartSetting;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,9 +45,11 @@ final class StartCheck {
         String runbook = definition.getKey();
         StartConditions conditions = deployed.of(definition);
         Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
+        Map<String, StartSetting> ofSteps = RebootOption.settingsFor(conditions.steps());
+        further.keySet().removeAll(ofSteps.keySet());
         Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
         builtIn.keySet().removeAll(further.keySet());
-        StartVariables start = runbooks.checkStart(runbook, builtIn);
+        StartVariables start = runbooks.checkStart(runbook, builtIn, ofSteps);
         Optional<String> refusal = refusal(runbook, start, conditions).or(() -> missingPlan(definition, start));
         if (refusal.isPresent()) {
             throw new StartRefused(refusal.get(), definition, start.cluster());
@@ -81,7 +85,9 @@ final class StartCheck {
         return conditions
                 .refusal(cluster)
                 .or(() -> unknownNode(cluster, start.node()))
-                .or(() -> leaveOut.refusal(cluster, start.node()));
+                .or(() -> leaveOut.refusal(cluster, start.node()))
+                .or(() -> RebootOption.refusal(
+                        start.settings(), cluster, start.node().stream().toList()));
     }
 
     private static Optional<String> unknownNode(Cluster cluster, Optional<String> node) {

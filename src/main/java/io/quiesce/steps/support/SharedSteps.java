@@ -16,6 +16,8 @@ public final class SharedSteps {
     public static final String START_APPLICATIONS = "startApplications";
     public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
     public static final String SWITCH_ON_HOSTS = "switchOnHosts";
+    public static final String PATCH_HOSTS = "patchHosts";
+    public static final String REBOOT_HOSTS = "rebootHosts";
 
     private static final Set<String> LISTED = Set.of(
             RUN_COMMAND,
@@ -26,7 +28,9 @@ public final class SharedSteps {
             HALT_APPLICATIONS,
             START_APPLICATIONS,
             SHUT_DOWN_HOSTS,
-            SWITCH_ON_HOSTS);
+            SWITCH_ON_HOSTS,
+            PATCH_HOSTS,
+            REBOOT_HOSTS);
 
     private SharedSteps() {}
 

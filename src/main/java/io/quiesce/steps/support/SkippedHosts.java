@@ -75,8 +75,8 @@ public final class SkippedHosts implements DecisionRule {
         boolean hasSwitchedOn = false;
         for (DrawnAct act : acts) {
             hasSwitchedOn |= act.bean().equals(SharedSteps.SWITCH_ON_HOSTS);
-            boolean stops =
-                    act.bean().equals(SharedSteps.SHUT_DOWN_HOSTS) || act.bean().equals(SharedSteps.HALT_APPLICATIONS);
+            boolean stops = Set.of(SharedSteps.SHUT_DOWN_HOSTS, SharedSteps.REBOOT_HOSTS, SharedSteps.HALT_APPLICATIONS)
+                    .contains(act.bean());
             if (stops && (hasSwitchedOn || !act.placement().repeats().isEmpty())) {
                 return true;
             }

@@ -33,7 +33,7 @@ public interface StackSupport {
 
     /**
      * Returns a failure if the run must do more work before these nodes go off. This applies to every step that
-     * switches nodes off. Returns empty if nothing is owed or the run is on another stack.
+     * switches nodes off, patches or reboots them. Returns empty if nothing is owed or the run is on another stack.
      */
     default Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
         return Optional.empty();

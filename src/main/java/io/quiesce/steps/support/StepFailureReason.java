@@ -50,13 +50,19 @@ public enum StepFailureReason implements FailureReason {
     ERROR_OUTPUT,
     /** A node could not be asked to shut down, or must not be asked. */
     SHUTDOWN_NOT_REQUESTED,
+    /** A node could not be asked to reboot, refused, or must not be asked. */
+    REBOOT_NOT_REQUESTED,
+    /** Another machine than the approved one answers at the address of a node. */
+    OTHER_MACHINE,
+    /** A node answers after its reboot, but its init system has not finished in time. */
+    BOOT_NOT_FINISHED,
     /** A node did not go down in time. */
     NODE_NOT_DOWN,
     /** A BMC refused the login, so the power state is unknown. */
     BMC_LOGIN_REFUSED,
     /** Quiesce could not switch a node on. */
     NODE_NOT_SWITCHED_ON,
-    /** A node did not answer in time after it was switched on. */
+    /** A node did not answer in time after it was switched on or rebooted. */
     NODE_NOT_UP;
 
     @Override

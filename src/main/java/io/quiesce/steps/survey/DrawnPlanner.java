@@ -4,6 +4,7 @@ import io.quiesce.command.FilledLine;
 import io.quiesce.command.Script;
 import io.quiesce.command.ScriptNames;
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.RebootSettings;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.plan.StepKind;
@@ -20,6 +21,7 @@ import io.quiesce.steps.plan.DrawnRow.Part;
 import io.quiesce.steps.plan.DrawnRow.Review;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.ArrayList;
@@ -102,17 +104,47 @@ public final class DrawnPlanner {
     }
 
     private void addRows(DrawnAct act) {
+        if (SharedSteps.isCheck(act.bean()) && act.input("command").equals(RebootSettings.HEALTH_CHECK)) {
+            addHealthCheck(act);
+            return;
+        }
         switch (act.bean()) {
             case SharedSteps.HALT_APPLICATIONS -> addHalt(act);
             case SharedSteps.START_APPLICATIONS -> addStart(act);
             case SharedSteps.SHUT_DOWN_HOSTS -> addCommand(act, "shut down", PlannedPower.OFF);
             case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, "switch on", PlannedPower.ON);
+            case SharedSteps.PATCH_HOSTS ->
+                linesOf(act, RebootOption.PATCH).ifPresent(lines -> addCommand(act, "patch: " + lines, null));
+            case SharedSteps.REBOOT_HOSTS ->
+                addCommand(
+                        act,
+                        linesOf(act, RebootOption.ONLY_IF_NEEDED)
+                                .map("reboot if this exits 0: "::concat)
+                                .orElse("reboot"),
+                        null);
             default -> {
                 addCheck(act, Part.BEFORE, fillIn(act, "before"));
                 addCommand(act, fillIn(act, "command"), null);
                 addCheck(act, Part.AFTER, fillIn(act, "after"));
             }
         }
+    }
+
+    private void addHealthCheck(DrawnAct act) {
+        String lines = InventoryLines.of(
+                scope.remainingNodes(act.input("nodes")),
+                node -> scope.cluster().rebootOf(node).health());
+        if (!lines.isEmpty()) {
+            addCommand(act, lines, null);
+        }
+    }
+
+    /** Returns empty if the run was started without the option. */
+    private Optional<String> linesOf(DrawnAct act, RebootOption option) {
+        return option.isOn(scope.lease().settings())
+                ? Optional.of(InventoryLines.of(
+                        scope.remainingNodes(act.input("nodes")), node -> option.commandOf(scope.cluster(), node)))
+                : Optional.empty();
     }
 
     /** An application step sends nothing to a node on which the inventory allows no application. */

@@ -41,7 +41,7 @@ class HarmfulEditsTest {
 
     /** Only the editor knows the needs of such a stack. The approver sees the remaining steps in the plan. */
     private static final Pattern OF_ANY_STACK = Pattern.compile(
-            "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|run-check|shut-down-hosts|switch-on-hosts|st(op|art)-applications).*");
+            "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|run-check|shut-down-hosts|switch-on-hosts|reboot-nodes|st(op|art)-applications).*");
 
     /** The edits that pass the rules, each with the guard that stops it or the reason why it is safe. */
     private static final Map<String, String> STOPPED_BY = Map.ofEntries(

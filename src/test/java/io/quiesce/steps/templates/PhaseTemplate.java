@@ -51,6 +51,7 @@ record PhaseTemplate(
                     List.of()),
             onHosts("shut-down-hosts", 1, "hostsOutcome", "shutdown", "power off"),
             onHosts("switch-on-hosts", 1, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
+            onHosts("reboot-nodes", 1, "rebootOutcome", "restart", "patch", "update", "kernel"),
             onHosts("stop-applications", 1, "applicationsOutcome", "halt", "service"),
             onHosts("start-applications", 1, "applicationsOutcome", "service"),
             new PhaseTemplate(

@@ -20,12 +20,14 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
  *
  * @param fields the variables that its start form submits
  * @param nodes the names and roles of nodes that are fixed in its diagrams
+ * @param steps the bean names of its steps, with those of its phases
  */
-public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
+public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<String> steps) {
 
     public StartConditions {
         fields = Set.copyOf(fields);
         nodes = List.copyOf(nodes);
+        steps = Set.copyOf(steps);
     }
 
     /** A selection of nodes that is written in a diagram. */
@@ -35,14 +37,22 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes) {
     public static StartConditions of(String runbook, Map<String, FileText> files, StepCatalogue steps) {
         Contents contents = Contents.of(files, steps);
         return Optional.ofNullable(contents.diagrams().get(runbook))
-                .map(diagram -> new StartConditions(fields(contents, diagram), nodes(contents, diagram)))
-                .orElseGet(() -> new StartConditions(Set.of(), List.of()));
+                .map(diagram -> new StartConditions(
+                        fields(contents, diagram), nodes(contents, diagram), steps(contents, diagram)))
+                .orElseGet(() -> new StartConditions(Set.of(), List.of(), Set.of()));
     }
 
     private static Set<String> fields(Contents contents, Diagram runbook) {
         return runbook.in(runbook.process(), StartEvent.class)
                 .flatMap(start -> Stream.ofNullable(start.getCamundaFormRef()))
                 .flatMap(form -> contents.submittedBy(form).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Set<String> steps(Contents contents, Diagram runbook) {
+        return contents.reachedFrom(runbook).stream()
+                .flatMap(diagram -> contents.stepsOf(diagram).stream())
+                .map(use -> use.step().bean())
                 .collect(Collectors.toSet());
     }
 

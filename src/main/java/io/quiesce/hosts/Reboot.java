@@ -1,0 +1,59 @@
+package io.quiesce.hosts;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandLine;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Sends;
+import io.quiesce.command.Target;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** The commands that patch and reboot a node. The inventory's lines run in the locale of the host. */
+@Sends(value = "shutdown -r now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)")
+public final class Reboot {
+
+    /** A node that goes down may leave the connection hanging, so the answer is not awaited for long. */
+    private static final Duration REQUEST_POLL = Duration.ofSeconds(1);
+
+    private static final Duration PATCH_POLL = Duration.ofSeconds(30);
+    private static final Duration NEEDED_DEADLINE = Duration.ofMinutes(2);
+
+    private Reboot() {}
+
+    /**
+     * Returns the change that reboots this machine out of this boot, and does nothing in any other. So no repetition can
+     * reboot twice, even if the job directory is lost with the boot.
+     */
+    public static Command request(String machineId, String bootId) {
+        if (machineId.isBlank() || bootId.isBlank()) {
+            throw new IllegalArgumentException("a node without a machine id and a boot id is not rebooted");
+        }
+        String script = Identity.READ_ID
+                + Identity.READ_BOOT_ID
+                + """
+                if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit 77; fi
+                shutdown -r now
+                """
+                        .formatted(CommandLine.quote(machineId), CommandLine.quote(bootId));
+        return Command.act("reboot", script, REQUEST_POLL);
+    }
+
+    public static Command patch(String line, Duration timeout) {
+        return Command.act("patch", line, Collections.min(List.of(timeout, PATCH_POLL)))
+                .inHostLocale();
+    }
+
+    /** Runs the line that says whether a node needs a reboot. Only the exit codes 0 and 1 are an answer. */
+    public static Reading<Boolean> isNeeded(Target target, String line, CommandRunner runner) {
+        return Reading.of(
+                runner.run(
+                        target,
+                        Command.read("reboot-needed", line, NEEDED_DEADLINE).inHostLocale()),
+                exited -> exited.code() == 0 || exited.code() == 1
+                        ? new Reading.Read<>(exited.ok())
+                        : new Reading.NotRead<>(
+                                "expected exit code 0 or 1, got " + Reading.endingText(exited), exited));
+    }
+}

@@ -1,0 +1,99 @@
+package io.quiesce.steps.hosts;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.Boot;
+import io.quiesce.hosts.IdentityCode;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.SharedSteps;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** The pre-flight check of the nodes that a diagram patches and reboots. Stores the kernel of each. */
+@Component
+final class PlannedReboots {
+
+    /** Where the first node that answers speaks for all, one may be rebooting. */
+    private static final int CANDIDATES = 2;
+
+    private final NodeReboots reboots;
+
+    PlannedReboots(NodeReboots reboots) {
+        this.reboots = reboots;
+    }
+
+    /** Returns the nodes on which the diagram runs a step. */
+    static Set<String> nodesOf(String step, List<DrawnAct> acts, RunScope scope) {
+        return acts.stream()
+                .filter(act -> act.bean().equals(step))
+                .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Returns the nodes to check. A diagram that only reboots gets those that its steps use, or a series would probe
+     * every node for every node.
+     */
+    static List<String> nodesToCheck(List<DrawnAct> acts, RunScope scope) {
+        List<String> all = scope.cluster().nodeNames();
+        if (nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope).isEmpty()
+                || !HostCheck.goingOff(acts, scope).isEmpty()) {
+            return all;
+        }
+        Set<String> used = new HashSet<>();
+        for (DrawnAct act : acts) {
+            boolean oneAnswers =
+                    act.input("ask").equals("first") || act.input("atOnce").equals(CommandPace.ANY);
+            scope.remainingNodes(act.input("nodes")).stream()
+                    .limit(oneAnswers ? CANDIDATES : all.size())
+                    .forEach(used::add);
+            scope.remainingNodes(act.input("askOn")).stream().limit(CANDIDATES).forEach(used::add);
+        }
+        return all.stream().filter(used::contains).toList();
+    }
+
+    /** @param answering the nodes that have answered the host check, which reports the others */
+    List<Finding> findings(StepContext context, RunScope scope, List<DrawnAct> acts, Collection<String> answering) {
+        List<Finding> findings = new ArrayList<>();
+        for (RebootOption option : RebootOption.values()) {
+            if (option.isOn(scope.lease().settings())) {
+                option.lacking(scope.cluster(), List.copyOf(nodesOf(option.step(), acts, scope)))
+                        .forEach(node -> findings.add(
+                                Finding.blocks(node, HostCode.NO_REBOOT_COMMAND, option.key(), option.variable())));
+            }
+        }
+        List<Target> targets = scope.targets(nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope).stream()
+                .filter(answering::contains)
+                .toList());
+        if (!targets.isEmpty()) {
+            context.fanOut()
+                    .over(targets, target -> Boot.read(target, context.runner()))
+                    .forEach((target, boot) ->
+                            keep(context.runId(), target.node(), boot).ifPresent(findings::add));
+        }
+        return findings;
+    }
+
+    private Optional<Finding> keep(String runId, String node, Reading<Boot> reading) {
+        if (reading instanceof Reading.NotRead<Boot> silent) {
+            return Optional.of(Finding.blocks(node, HostCode.NO_ANSWER, silent.why()));
+        }
+        Boot boot = reading.orElseThrow();
+        reboots.keepFirst(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
+        return boot.id().isEmpty() ? Optional.of(Finding.blocks(node, IdentityCode.NO_BOOT_ID)) : Optional.empty();
+    }
+}

@@ -1,0 +1,35 @@
+package io.quiesce.steps.reboot;
+
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Decision;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Check for skipped steps",
+        keywords = {"outcome", "result"},
+        text = "Finds out whether people have skipped a failed step or check in this run. Draw it before the end "
+                + "that tells a series to go on.",
+        sets = @Described.Sets(name = "stepsSkipped", text = "true if a person has skipped a failure"),
+        raisesStepFailed = false)
+@Component
+final class CheckForSkips implements Step {
+
+    private final Decisions decisions;
+
+    CheckForSkips(Decisions decisions) {
+        this.decisions = decisions;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        boolean skipped = decisions
+                .latest(context.runId(), decision -> decision.is(Decision.SKIP))
+                .isPresent();
+        return Outcome.done(Map.of("stepsSkipped", skipped));
+    }
+}

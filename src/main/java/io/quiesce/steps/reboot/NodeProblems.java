@@ -1,0 +1,44 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.steps.support.Failures;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** What keeps the nodes of one round of a step from finishing. Not thread-safe. */
+final class NodeProblems {
+
+    private final Map<Target, String> texts = new TreeMap<>();
+    private final Map<Target, FailureReason> reasons = new TreeMap<>();
+
+    /** @param text without a full stop */
+    void add(Target target, FailureReason reason, String text) {
+        texts.put(target, text);
+        reasons.put(target, reason);
+    }
+
+    /** Returns empty if no node has a problem. A node that could not be asked gets a few more tries. */
+    Optional<Outcome> outcome(String step, String skipping, UnaryOperator<Failure> details) {
+        Set<String> silent = reasons.keySet().stream()
+                .filter(target -> reasons.get(target) == NODE_NOT_UP)
+                .map(Target::node)
+                .collect(Collectors.toSet());
+        boolean mayPass = reasons.values().stream().allMatch(reason -> reason == NO_ANSWER || reason == NOT_SENT);
+        return reasons.values().stream()
+                .findFirst()
+                .map(reason -> details.apply(
+                        Failures.onNodes(reason, step, texts, skipping).withSilent(silent)))
+                .map(failure -> mayPass ? Outcome.disturbed(failure) : Outcome.failed(failure));
+    }
+}

@@ -1,0 +1,165 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.SentChange;
+import io.quiesce.execution.SentChanges;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.api.StepRefused;
+import io.quiesce.hosts.Reboot;
+import io.quiesce.inventory.RebootSettings;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.RebootOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Patch hosts",
+        keywords = {"update", "upgrade"},
+        internal = true,
+        text = "Runs the inventory's patch command on the chosen nodes, if the run was started with patch. "
+                + "A retry waits for a command that still runs, and leaves patched nodes alone.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true)
+@Component
+final class PatchHosts implements Step {
+
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
+    private static final int SHOWN_LINES = 20;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final AnyPlan plans;
+    private final RebootNodes nodes;
+    private final NodeReboots reboots;
+    private final SentChanges changes;
+
+    PatchHosts(AnyPlan plans, RebootNodes nodes, NodeReboots reboots, SentChanges changes) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.reboots = reboots;
+        this.changes = changes;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        if (!RebootOption.PATCH.isOn(context.lease().settings())) {
+            return Outcome.done();
+        }
+        plans.of(context.runId()); // throws unless the plan is approved
+        List<Target> unpatched = nodes.of(context).stream()
+                .filter(target -> !recordOf(context, target).patched())
+                .toList();
+        if (unpatched.isEmpty()) {
+            return Outcome.done();
+        }
+        Map<Target, SentChange> sent = new TreeMap<>();
+        context.fanOut()
+                .over(unpatched, target -> changes.latest(context, target, command(context, target)))
+                .forEach((target, latest) ->
+                        latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
+        List<Target> due =
+                unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
+        Optional<Failure> veto = nodes.veto(context, name(), due);
+        if (veto.isPresent()) {
+            return Outcome.disturbed(veto.get());
+        }
+        if (!due.isEmpty()) {
+            context.fanOut()
+                    .over(due, target -> changes.send(context, target, command(context, target)))
+                    .forEach((target, result) -> sent.put(target, new SentChange(result, true, Duration.ZERO)));
+        }
+        return judge(context, sent);
+    }
+
+    /** The copy of an earlier try is replaced once it has failed. */
+    private static boolean counts(SentChange change) {
+        return change.isOwn() || change.mayStillRun() || hasSucceeded(change);
+    }
+
+    private static boolean hasSucceeded(SentChange change) {
+        return change.result() instanceof Exited exited && exited.ok();
+    }
+
+    private NodeReboot recordOf(StepContext context, Target target) {
+        return reboots.current(context.runId(), target.node(), context.workId());
+    }
+
+    private Command command(StepContext context, Target target) {
+        RebootSettings settings = context.cluster().rebootOf(target.node());
+        String line = settings.patch()
+                .orElseThrow(() -> new StepRefused(Failures.onNodes(
+                        INVALID_INPUT, name(), Map.of(target, "the inventory has no reboot.patch for it"), SKIPPING)));
+        return Reboot.patch(line, settings.patchTimeout());
+    }
+
+    private Outcome judge(StepContext context, Map<Target, SentChange> sent) {
+        NodeProblems problems = new NodeProblems();
+        List<String> outputs = new ArrayList<>();
+        boolean isPending = false;
+        for (Map.Entry<Target, SentChange> each : sent.entrySet()) {
+            Target target = each.getKey();
+            SentChange change = each.getValue();
+            CommandResult result = change.result();
+            Duration timeout = context.cluster().rebootOf(target.node()).patchTimeout();
+            if (hasSucceeded(change)) {
+                reboots.keep(recordOf(context, target).asPatched());
+            } else if (!change.mayStillRun()
+                    || (result instanceof NotStarted && change.waited().isZero())) {
+                problems.add(
+                        target, Failures.reasonOf(result), "the patch command failed, " + Reading.endingText(result));
+                if (result instanceof Exited exited) {
+                    outputs.add("%s:\n%s".formatted(target.node(), endOf(exited)));
+                }
+            } else if (change.waited().compareTo(timeout) < 0) {
+                isPending = true;
+            } else {
+                problems.add(
+                        target,
+                        TIMED_OUT,
+                        "the patch command has not ended within %s and may go on; a retry waits for it again"
+                                .formatted(Durations.text(timeout)));
+            }
+        }
+        return isPending
+                ? Outcome.again(PAUSE)
+                : problems.outcome(
+                                name(),
+                                SKIPPING,
+                                failure -> failure.withCommand(firstLine(context, failure), String.join("\n", outputs)))
+                        .orElseGet(Outcome::done);
+    }
+
+    private static String firstLine(StepContext context, Failure failure) {
+        return context.cluster().rebootOf(failure.objects().get(0)).patch().orElse("");
+    }
+
+    /** A package manager prints its error last. */
+    private static String endOf(Exited exited) {
+        List<String> lines = Stream.concat(exited.out().lines().stream(), exited.err().lines().stream())
+                .toList();
+        return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
+    }
+}

@@ -1,0 +1,288 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.HeldActs;
+import io.quiesce.execution.SentChanges;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.Boot;
+import io.quiesce.hosts.Reboot;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.lease.SeenMachine;
+import io.quiesce.steps.hosts.EngineHost;
+import io.quiesce.steps.hosts.Reboots;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.SharedSteps;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.springframework.stereotype.Component;
+
+/**
+ * Three things keep a reboot from happening twice. The old boot id is stored before the command is sent. The command
+ * works only in that boot. And within that boot, its job directory or the stored acceptance stops a second copy.
+ */
+@Described(
+        name = "Reboot hosts and wait",
+        keywords = {"restart", "boot id"},
+        internal = true,
+        text = "Reboots each chosen node once, and waits until the same machine answers with a new boot id and has "
+                + "finished its boot. If the run was started with onlyIfNeeded, it asks each node first. A node of "
+                + "Open vStorage or VxVM must be out of service.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true,
+        sets = @Described.Sets(name = "hostsLeftOut", text = "true if people went on without some of the chosen nodes"))
+@Component
+final class RebootHosts implements Step {
+
+    private static final String SKIPPING =
+            "The run goes on without proof that these nodes have rebooted. One that has got the command may still go down.";
+    private static final Duration MIN_PAUSE = Duration.ofMillis(200);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+    /** Exit codes above this are signals, with which the shutdown ends its own command. */
+    private static final int KILLED = 128;
+
+    private final AnyPlan plans;
+    private final RebootNodes nodes;
+    private final NodeReboots records;
+    private final NodeMachines machines;
+    private final Reboots boots;
+    private final SentChanges changes;
+    private final EngineHost engineHost;
+    private final DrainSettings settings;
+
+    RebootHosts(
+            AnyPlan plans,
+            RebootNodes nodes,
+            NodeReboots records,
+            NodeMachines machines,
+            Reboots boots,
+            SentChanges changes,
+            EngineHost engineHost,
+            DrainSettings settings) {
+        this.plans = plans;
+        this.nodes = nodes;
+        this.records = records;
+        this.machines = machines;
+        this.boots = boots;
+        this.changes = changes;
+        this.engineHost = engineHost;
+        this.settings = settings;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        if (context.round() == 0) {
+            plans.of(context.runId()); // throws unless the plan is approved; the guards check each change again
+        }
+        List<Target> chosen = nodes.of(context);
+        Optional<Outcome> unfinished = new Round(context).over(chosen);
+        if (unfinished.isPresent()) {
+            return unfinished.get();
+        }
+        records.close(context.runId(), chosen.stream().map(Target::node).toList(), context.workId());
+        return Outcome.done(Map.of("hostsLeftOut", nodes.isAnySkipped(context)));
+    }
+
+    /** Probes the nodes once, and sends what is due. Only the step's own thread writes the records. */
+    private final class Round {
+
+        private final StepContext context;
+        private final Map<String, NodeMachine> approved;
+        private final Map<Target, NodeReboot> reboots = new TreeMap<>();
+        private final NodeProblems problems = new NodeProblems();
+        private boolean isWaiting;
+
+        Round(StepContext context) {
+            this.context = context;
+            this.approved = machines.of(context.runId());
+        }
+
+        /** Returns empty once every node is back or needs no reboot. A failure waits for the nodes that are under way. */
+        Optional<Outcome> over(List<Target> chosen) {
+            chosen.forEach(
+                    target -> reboots.put(target, records.current(context.runId(), target.node(), context.workId())));
+            reboots.values().removeIf(NodeReboot::isOver);
+            Map<Target, Boot> due = probe();
+            followEarlierRequests(due);
+            dropUnneeded(due);
+            Optional<Failure> veto = nodes.veto(context, name(), List.copyOf(due.keySet()));
+            if (veto.isEmpty()) {
+                request(due);
+            }
+            if (isWaiting) {
+                return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), MIN_PAUSE, MAX_PAUSE)));
+            }
+            return veto.map(Outcome::disturbed).or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
+        }
+
+        /** Returns the nodes that may still need the command. */
+        private Map<Target, Boot> probe() {
+            Map<Target, Boot> due = new TreeMap<>();
+            each(reboots.keySet(), target -> Boot.read(target, context.runner()))
+                    .forEach((target, reading) -> {
+                        RebootVerdict verdict = refusal(target)
+                                .orElseGet(() ->
+                                        RebootVerdict.of(rebootOf(target), machineOf(target), reading, timing(target)));
+                        switch (verdict.next()) {
+                            case REQUEST -> due.put(target, reading.orElseThrow());
+                            case BACK -> cameBack(target, reading.orElseThrow());
+                            default -> heed(target, verdict);
+                        }
+                    });
+            return due;
+        }
+
+        private Optional<RebootVerdict> refusal(Target target) {
+            String id = machineOf(target).id();
+            if (id.isEmpty()) {
+                return Optional.of(RebootVerdict.fail(
+                        REBOOT_NOT_REQUESTED, "the plan does not say which machine it is, so it is not rebooted"));
+            }
+            return engineHost.ids().contains(id)
+                    ? Optional.of(RebootVerdict.fail(
+                            REBOOT_NOT_REQUESTED, "Quiesce itself runs on it, so it is not rebooted"))
+                    : Optional.empty();
+        }
+
+        /** Leaves a node due only if no command has reached it, or it refused that of an earlier try. */
+        private void followEarlierRequests(Map<Target, Boot> due) {
+            List<Target> requested =
+                    due.keySet().stream().filter(target -> !isPlanned(target)).toList();
+            each(requested, target -> changes.latest(context, target, command(target)))
+                    .forEach((target, latest) -> latest.filter(change -> change.isOwn() || !isRefusal(change.result()))
+                            .ifPresent(change -> {
+                                due.remove(target);
+                                answered(target, change.result());
+                            }));
+        }
+
+        private void dropUnneeded(Map<Target, Boot> due) {
+            List<Target> asked = due.keySet().stream().filter(this::isPlanned).toList();
+            if (asked.isEmpty()
+                    || !RebootOption.ONLY_IF_NEEDED.isOn(context.lease().settings())) {
+                return;
+            }
+            RebootNeeded.of(context, asked).forEach((target, needed) -> {
+                if (needed instanceof Reading.NotRead<Boolean> unknown) {
+                    due.remove(target);
+                    problems.add(target, NO_ANSWER, "whether it needs a reboot is not known: " + unknown.why());
+                } else if (!needed.orElseThrow()) {
+                    Boot boot = Objects.requireNonNull(due.remove(target));
+                    keep(target, rebootOf(target).notNeeded(boot.kernel(), boot.id()));
+                    context.note(target.node() + " needs no reboot.");
+                }
+            });
+        }
+
+        private void request(Map<Target, Boot> due) {
+            if (!due.isEmpty()) {
+                plans.require(context, SharedSteps.REBOOT_HOSTS);
+            }
+            due.forEach((target, boot) -> keep(
+                    target, rebootOf(target).requested(boot.kernel(), boot.id(), boot.isFinished(), context.now())));
+            each(due.keySet(), target -> changes.send(context, target, command(target)))
+                    .forEach((target, result) -> {
+                        if (result instanceof NotStarted) {
+                            problems.add(target, NOT_SENT, Reading.endingText(result));
+                        } else {
+                            answered(target, result);
+                        }
+                    });
+        }
+
+        private void answered(Target target, CommandResult result) {
+            if (isRefusal(result)) {
+                problems.add(target, REBOOT_NOT_REQUESTED, "the reboot was refused, " + Reading.endingText(result));
+                return;
+            }
+            if (HeldActs.hasEnded(result)) {
+                keep(target, rebootOf(target).accepted(context.now()));
+            }
+            heed(target, RebootVerdict.stillUp(timing(target)));
+        }
+
+        private void cameBack(Target target, Boot boot) {
+            NodeReboot before = rebootOf(target);
+            boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
+            keep(target, before.rebooted(boot.kernel(), boot.id()));
+            // a command whose answer went down with the node is held, and would keep its directory until the run ends
+            context.runner().forget(target, command(target).id());
+            context.note("%s has rebooted. Kernel before: %s, now: %s."
+                    .formatted(target.node(), before.kernelBefore(), boot.kernel()));
+        }
+
+        private void heed(Target target, RebootVerdict verdict) {
+            if (verdict.next() == RebootVerdict.Next.FAIL) {
+                problems.add(target, verdict.reason(), verdict.problem());
+            } else {
+                isWaiting = true;
+            }
+        }
+
+        private RebootVerdict.Timing timing(Target target) {
+            Instant requestedAt = Objects.requireNonNullElse(rebootOf(target).requestedAt(), context.since());
+            Instant since = Collections.max(List.of(requestedAt, context.since()));
+            return new RebootVerdict.Timing(
+                    Duration.between(since, context.now()),
+                    settings.downWithin(),
+                    context.cluster().rebootOf(target.node()).timeout());
+        }
+
+        private Command command(Target target) {
+            return Reboot.request(machineOf(target).id(), rebootOf(target).bootBefore());
+        }
+
+        private void keep(Target target, NodeReboot reboot) {
+            records.keep(reboot);
+            reboots.put(target, reboot);
+        }
+
+        private boolean isPlanned(Target target) {
+            return rebootOf(target).state() == NodeReboot.State.PLANNED;
+        }
+
+        private NodeReboot rebootOf(Target target) {
+            return Objects.requireNonNull(reboots.get(target));
+        }
+
+        private NodeMachine machineOf(Target target) {
+            return approved.getOrDefault(target.node(), new NodeMachine(target.node(), "", ""));
+        }
+
+        private <R> Map<Target, R> each(Collection<Target> targets, Function<Target, R> work) {
+            return targets.isEmpty() ? Map.of() : context.fanOut().over(List.copyOf(targets), work);
+        }
+    }
+
+    private static boolean isRefusal(CommandResult result) {
+        return result instanceof Exited exited && !exited.ok() && exited.code() <= KILLED;
+    }
+}

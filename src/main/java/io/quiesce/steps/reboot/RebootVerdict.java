@@ -1,0 +1,120 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.BOOT_NOT_FINISHED;
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
+import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
+import static io.quiesce.steps.support.StepFailureReason.OTHER_MACHINE;
+import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
+
+import io.quiesce.basics.Durations;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.FailureReason;
+import io.quiesce.hosts.Boot;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.steps.hosts.MachineFindings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What one probe of a node means for its reboot. Pure.
+ *
+ * @param reason counts only for {@link Next#FAIL}
+ * @param problem for the operator, without a full stop
+ */
+record RebootVerdict(Next next, FailureReason reason, String problem) {
+
+    /** No waiting changes these. A refused login may pass, since a booting host lets only root in. */
+    private static final Set<CommandResult.Reason> LASTING = Set.of(
+            CommandResult.Reason.HOST_KEY_CHANGED,
+            CommandResult.Reason.HOST_KEY_UNKNOWN,
+            CommandResult.Reason.NO_SUCH_NODE);
+
+    enum Next {
+        /** The node is in its old boot, and is not known to have run the command. */
+        REQUEST,
+        WAIT,
+        BACK,
+        FAIL
+    }
+
+    /** @param waited the time since the request, or since the retry if that is later */
+    record Timing(Duration waited, Duration downWithin, Duration timeout) {
+
+        boolean isOverdue() {
+            return waited.compareTo(timeout) >= 0;
+        }
+
+        Duration untilDown() {
+            return Collections.min(List.of(downWithin, timeout));
+        }
+    }
+
+    private RebootVerdict(Next next) {
+        this(next, NO_EFFECT, "");
+    }
+
+    static RebootVerdict of(NodeReboot reboot, NodeMachine approved, Reading<Boot> probe, Timing timing) {
+        boolean isRequested = reboot.state() != NodeReboot.State.PLANNED;
+        if (probe instanceof Reading.NotRead<Boot> silent) {
+            boolean lasts = silent.result() instanceof NotStarted unsent && LASTING.contains(unsent.reason());
+            return isRequested && !lasts ? notBack(silent.why(), timing) : fail(NO_ANSWER, silent.why());
+        }
+        Boot boot = probe.orElseThrow();
+        if (boot.machineId().isEmpty() || boot.id().isEmpty()) {
+            String why = "it reports no machine id or no boot id";
+            return isRequested ? notBack(why, timing) : fail(REBOOT_NOT_REQUESTED, why);
+        }
+        boolean isNewBoot = isRequested && !boot.id().equals(reboot.bootBefore());
+        // the host name may be set late in the boot, so the machine is compared afterwards
+        if (isNewBoot && reboot.awaitsInit() && !boot.isFinished()) {
+            return timing.isOverdue()
+                    ? fail(
+                            BOOT_NOT_FINISHED,
+                            "it is back, but its init system has not finished the boot within "
+                                    + Durations.text(timing.timeout()))
+                    : new RebootVerdict(Next.WAIT);
+        }
+        NodeMachine found = new NodeMachine(reboot.node(), boot.machineId(), boot.name());
+        if (!MachineFindings.isSame(found, approved)) {
+            return fail(
+                    OTHER_MACHINE,
+                    "another machine answers at this address: %s, expected %s"
+                            .formatted(MachineFindings.description(found), MachineFindings.description(approved)));
+        }
+        if (isNewBoot) {
+            return new RebootVerdict(Next.BACK);
+        }
+        return reboot.state() == NodeReboot.State.ACCEPTED ? stillUp(timing) : new RebootVerdict(Next.REQUEST);
+    }
+
+    /** For a node that may have run the command, and answers in its old boot. */
+    static RebootVerdict stillUp(Timing timing) {
+        return timing.waited().compareTo(timing.untilDown()) < 0
+                ? new RebootVerdict(Next.WAIT)
+                : fail(
+                        NODE_NOT_DOWN,
+                        ("it did not go down within %s, and still answers in its old boot. The reboot is not sent again:"
+                                        + " reboot the node by hand, then retry")
+                                .formatted(Durations.text(timing.untilDown())));
+    }
+
+    private static RebootVerdict notBack(String why, Timing timing) {
+        return timing.isOverdue()
+                ? fail(
+                        NODE_NOT_UP,
+                        "it did not come back within %s (%s). Check its console; a retry waits again"
+                                .formatted(Durations.text(timing.timeout()), why))
+                : new RebootVerdict(Next.WAIT);
+    }
+
+    static RebootVerdict fail(FailureReason reason, String problem) {
+        return new RebootVerdict(Next.FAIL, reason, problem);
+    }
+}
