@@ -4,6 +4,7 @@ quiesce:
   clusters:
     - name: hosts
       stack: hosts
+      reboot: { patch: install-updates, needed: needs-reboot, health: check-host }
       nodes:
         - name: db-1
           address: 127.0.0.1
@@ -23,25 +24,30 @@ quiesce:
           - { runbook: hosts-restart, every: 6h, variables: { drainLimit: never } }
     - name: ceph
       stack: ceph
+      reboot: { patch: install-updates, needed: needs-reboot, health: check-host }
       nodes:
         - name: ce-1
           address: 127.0.0.1
           port: 10103
+          facts: { rack: a }
           roles: [mon, osd]
           power: { redfish: { url: "https://127.0.0.1:10203", user: admin, password-file: no-password } }
         - name: ce-2
           address: 127.0.0.1
           port: 10104
+          facts: { rack: b }
           roles: [mon, osd]
           power: { redfish: { url: "https://127.0.0.1:10204", user: admin, password-file: no-password } }
         - name: ce-3
           address: 127.0.0.1
           port: 10105
+          facts: { rack: c }
           roles: [mon, osd]
           power: { redfish: { url: "https://127.0.0.1:10205", user: admin, password-file: no-password } }
         - name: ce-4
           address: 127.0.0.1
           port: 10106
+          facts: { rack: a }
           roles: [osd]
           power: { redfish: { url: "https://127.0.0.1:10206", user: admin, password-file: no-password } }
         - name: ce-c1

@@ -13,6 +13,18 @@ enum Fault {
     /** The clock is five minutes ahead, which adds a finding to a plan. */
     CLOCK_SKEW,
     APPLICATION_DOES_NOT_STOP,
+    REFUSES_REBOOT,
+    /** The node takes the command to reboot, and its answer is lost. */
+    REBOOT_UNANSWERED,
+    /** After a reboot the node answers, but its init system is still starting. */
+    BOOT_UNFINISHED,
+    /** After a reboot the node has another machine id. */
+    REINSTALLED_AT_REBOOT,
+    PATCH_FAILS,
+    /** The command that says whether the node needs a reboot is missing. */
+    NEEDED_UNKNOWN,
+    /** The inventory's health check is critical. */
+    UNHEALTHY,
 
     // Open vStorage
 

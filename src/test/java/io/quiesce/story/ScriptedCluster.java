@@ -13,6 +13,7 @@ import io.quiesce.command.Target;
 import io.quiesce.vxvm.probes.Framed;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,9 +30,11 @@ import java.util.function.BiFunction;
  * adds the state of a stack and the rules that answer its commands.
  *
  * <p>No shell runs: a rule gives the output of a whole command line. Scenarios in the lab test the lines themselves.
- * Each change takes effect at once, unless a fault holds it up. One command is answered at a time.
+ * A reboot takes 20 seconds. Any other change takes effect at once, unless a fault holds it up. One command is answered at a time.
  */
 class ScriptedCluster implements CommandRunner {
+
+    private static final Duration REBOOT_TAKES = Duration.ofSeconds(20);
 
     private final String name;
     private final List<String> nodes;
@@ -43,6 +46,9 @@ class ScriptedCluster implements CommandRunner {
     private final Set<List<Object>> faults = new HashSet<>();
     private final Map<String, String> lostCommands = new HashMap<>();
     private final Set<String> running = new HashSet<>();
+    private final Map<String, Instant> backAt = new HashMap<>();
+    private final Set<String> patched = new HashSet<>();
+    private final Set<String> onNewKernel = new HashSet<>();
     private final List<String> changes = new ArrayList<>();
 
     ScriptedCluster(String name, Clock clock, String... nodes) {
@@ -58,6 +64,17 @@ class ScriptedCluster implements CommandRunner {
                 (node, line) ->
                         prints(new Framed().part("missing", "").part("ps", "").part("room", "")));
         on(".*\nshutdown -h now\n", (node, line) -> shutDown(node));
+        on(".*'end of boot'\n", (node, line) -> describeBoot(node));
+        on(".*\nshutdown -r now\n", this::reboot);
+        on("install-updates", (node, line) -> patch(node));
+        on(
+                "needs-reboot",
+                (node, line) -> exits(has(node, Fault.NEEDED_UNKNOWN) ? 127 : needsReboot(node) ? 0 : 1, ""));
+        on(
+                "check-host",
+                (node, line) -> has(node, Fault.UNHEALTHY)
+                        ? new Exited(2, Output.of("CRITICAL - no database\n"), Output.EMPTY)
+                        : prints("OK"));
     }
 
     String name() {
@@ -110,6 +127,11 @@ class ScriptedCluster implements CommandRunner {
     synchronized void rebootByHand(String node) {
         cutPower(node);
         boot(node);
+    }
+
+    /** Installs a newer kernel without recording a change, so that the node needs a reboot. */
+    synchronized void patchByHand(String node) {
+        patched.add(known(node));
     }
 
     // What a story asks of the hosts
@@ -210,6 +232,7 @@ class ScriptedCluster implements CommandRunner {
         if (!target.cluster().equals(name) || !nodes.contains(node)) {
             return NotStarted.noSuchNode(target);
         }
+        finishReboots();
         if (command.kind() == Command.Kind.POWER) {
             return bmc(node, command.line());
         }
@@ -232,6 +255,7 @@ class ScriptedCluster implements CommandRunner {
         if (!target.cluster().equals(name) || !nodes.contains(target.node())) {
             return NotStarted.noSuchNode(target);
         }
+        finishReboots();
         return answers(target.node()) ? shells.stop(target, idPrefix) : silence(target.node());
     }
 
@@ -269,7 +293,11 @@ class ScriptedCluster implements CommandRunner {
 
     private void boot(String node) {
         if (off.remove(node)) {
+            backAt.remove(node);
             boots.merge(node, 1, Integer::sum);
+            if (patched.contains(node)) {
+                onNewKernel.add(node);
+            }
             booted(node);
         }
     }
@@ -281,6 +309,51 @@ class ScriptedCluster implements CommandRunner {
             cutPower(node);
         }
         return changed("shutdown", node);
+    }
+
+    private CommandResult reboot(String node, String line) {
+        if (has(node, Fault.REFUSES_REBOOT) || !line.contains(bootId(node))) {
+            return exits(1, "Call to Reboot failed: Access denied");
+        }
+        if (has(node, Fault.HANGS_IN_SHUTDOWN)) {
+            halfDown.add(node);
+        } else if (!has(node, Fault.IGNORES_SHUTDOWN)) {
+            cutPower(node);
+            backAt.put(node, clock.instant().plus(REBOOT_TAKES));
+        }
+        Exited accepted = changed("reboot", node);
+        return has(node, Fault.REBOOT_UNANSWERED) ? lostConnection() : accepted;
+    }
+
+    private void finishReboots() {
+        Map.copyOf(backAt).forEach((node, time) -> {
+            if (!clock.instant().isBefore(time)) {
+                boot(node);
+            }
+        });
+    }
+
+    private Exited describeBoot(String node) {
+        boolean hasRebooted = boots.containsKey(node);
+        return prints(
+                node,
+                machineId(hasRebooted && has(node, Fault.REINSTALLED_AT_REBOOT) ? "another" : node),
+                bootId(node),
+                onNewKernel.contains(node) ? "6.1.0-28" : "6.1.0-27",
+                hasRebooted && has(node, Fault.BOOT_UNFINISHED) ? "starting" : "running",
+                "end of boot");
+    }
+
+    private Exited patch(String node) {
+        if (has(node, Fault.PATCH_FAILS)) {
+            return exits(100, "E: Could not get lock /var/lib/dpkg/lock");
+        }
+        patched.add(node);
+        return changed("patch", node);
+    }
+
+    private boolean needsReboot(String node) {
+        return patched.contains(node) && !onNewKernel.contains(node);
     }
 
     private Framed identity(String node) {

@@ -1,0 +1,58 @@
+package io.quiesce.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.command.Target;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RebootTest {
+
+    private static final Target NODE = new Target("plain", "n1");
+
+    private final ScriptedCommandRunner runner = new ScriptedCommandRunner();
+
+    @ParameterizedTest
+    @CsvSource({
+        "running, true",
+        "degraded, true",
+        "N 2, true",
+        "starting, false",
+        "stopping, false",
+        "maintenance, false",
+        "unknown, false",
+        "N S, false",
+        "2 6, false",
+        "'', false"
+    })
+    void aBootIsFinishedOnlyIfItsInitSystemSaysSo(String init, boolean isFinished) {
+        runner.when(".*").prints("n1\n4711\nb1\n6.1.0-27\n" + init + "\nend of boot\n");
+
+        assertThat(Boot.read(NODE, runner).orElseThrow())
+                .isEqualTo(new Boot("n1", "4711", "b1", "6.1.0-27", isFinished));
+    }
+
+    @Test
+    void anAnswerThatTheShutdownCutsShortIsNotRead() {
+        runner.when(".*").exits(143, "n1\n4711\nb", "");
+
+        assertThat(Boot.read(NODE, runner).asOptional()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false", "2,", "127,"})
+    void onlyTheExitCodeOneMeansThatNoRebootIsNeeded(int code, Boolean needed) {
+        runner.when("needs-reboot").exits(code, "", "");
+
+        assertThat(Reboot.isNeeded(NODE, "needs-reboot", runner).asOptional()).isEqualTo(Optional.ofNullable(needed));
+    }
+
+    /** Otherwise a parallel branch would take the reboot for an unexpected one. */
+    @Test
+    void theRequestIsRecognisedAsAReboot() {
+        assertThat(RebootCommands.takesNodeDown(Reboot.request("4711", "b1"))).isTrue();
+    }
+}

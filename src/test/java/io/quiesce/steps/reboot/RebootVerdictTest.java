@@ -1,0 +1,94 @@
+package io.quiesce.steps.reboot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Reading;
+import io.quiesce.hosts.Boot;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeReboot;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RebootVerdictTest {
+
+    private static final NodeMachine APPROVED = new NodeMachine("n1", "4711", "n1");
+    private static final NodeReboot PLANNED = NodeReboot.planned("run", "n1", "6.1", "old");
+
+    /** Going down may take 5 minutes, and coming back 15. */
+    private static String verdict(NodeReboot reboot, Reading<Boot> probe, int minutes) {
+        RebootVerdict verdict = RebootVerdict.of(
+                reboot,
+                APPROVED,
+                probe,
+                new RebootVerdict.Timing(Duration.ofMinutes(minutes), Duration.ofMinutes(5), Duration.ofMinutes(15)));
+        return String.valueOf(verdict.next() == RebootVerdict.Next.FAIL ? verdict.reason() : verdict.next());
+    }
+
+    private static NodeReboot in(NodeReboot.State state) {
+        NodeReboot requested = PLANNED.requested("6.1", "old", true, Instant.EPOCH);
+        return switch (state) {
+            case PLANNED -> PLANNED;
+            case REQUESTED -> requested;
+            default -> requested.accepted(Instant.EPOCH);
+        };
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLANNED, n1, 4711, old, true, 0, REQUEST",
+        "PLANNED, n1, 4711, new, true, 0, REQUEST",
+        "PLANNED, n1, 4711, '', true, 0, REBOOT_NOT_REQUESTED",
+        "PLANNED, n1, 0815, old, true, 0, OTHER_MACHINE",
+        "REQUESTED, n1, 4711, old, true, 0, REQUEST",
+        "REQUESTED, n1, 4711, new, true, 0, BACK",
+        "ACCEPTED, n1, 4711, old, false, 4, WAIT",
+        "ACCEPTED, n1, 4711, old, true, 5, NODE_NOT_DOWN",
+        "ACCEPTED, n1, 4711, '', true, 1, WAIT",
+        "ACCEPTED, n1, '', new, true, 1, WAIT",
+        "ACCEPTED, localhost, 4711, new, false, 14, WAIT",
+        "ACCEPTED, n1, 4711, new, false, 15, BOOT_NOT_FINISHED",
+        "ACCEPTED, n1, 4711, new, true, 99, BACK",
+        "ACCEPTED, n1, 0815, new, true, 1, OTHER_MACHINE",
+        "ACCEPTED, clone, 4711, new, true, 1, OTHER_MACHINE"
+    })
+    void onlyAFinishedNewBootOfTheSameMachineIsProof(
+            NodeReboot.State state,
+            String name,
+            String machine,
+            String boot,
+            boolean isFinished,
+            int minutes,
+            String expected) {
+        Reading<Boot> probe = new Reading.Read<>(new Boot(name, machine, boot, "6.1", isFinished));
+
+        assertThat(verdict(in(state), probe, minutes)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PLANNED, REFUSED, 0, NO_ANSWER",
+        "REQUESTED, UNREACHABLE, 14, WAIT",
+        "ACCEPTED, LOGIN_REFUSED, 14, WAIT",
+        "ACCEPTED, SILENT, 15, NODE_NOT_UP",
+        "ACCEPTED, HOST_KEY_CHANGED, 1, NO_ANSWER"
+    })
+    void silenceIsAwaitedOnlyAfterTheRequest(
+            NodeReboot.State state, CommandResult.Reason reason, int minutes, String expected) {
+        Reading<Boot> probe = new Reading.NotRead<>("silent", new NotStarted(reason, "silent"));
+
+        assertThat(verdict(in(state), probe, minutes)).isEqualTo(expected);
+    }
+
+    @Test
+    void anInitSystemThatNeverReportedAFinishedBootIsNotAwaited() {
+        NodeReboot reboot = PLANNED.requested("6.1", "old", false, Instant.EPOCH);
+
+        assertThat(verdict(reboot, new Reading.Read<>(new Boot("n1", "4711", "new", "6.1", false)), 1))
+                .isEqualTo("BACK");
+    }
+}
