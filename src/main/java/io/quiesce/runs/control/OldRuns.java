@@ -55,6 +55,7 @@ final class OldRuns {
             "check_record",
             "series_turn",
             "series",
+            "node_reboot",
             "bug_report_log",
             "bug_report",
             "aborted_run",

@@ -41,7 +41,7 @@ class HarmfulEditsTest {
 
     /** Only the editor knows the needs of such a stack. The approver sees the remaining steps in the plan. */
     private static final Pattern OF_ANY_STACK = Pattern.compile(
-            "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|run-check|shut-down-hosts|switch-on-hosts|st(op|art)-applications).*");
+            "a (step|phase) taken out: (ceph|hosts|wait-until|run-command|run-check|shut-down-hosts|switch-on-hosts|reboot-nodes|st(op|art)-applications).*");
 
     /** The edits that pass the rules, each with the guard that stops it or the reason why it is safe. */
     private static final Map<String, String> STOPPED_BY = Map.ofEntries(
@@ -63,6 +63,8 @@ class HarmfulEditsTest {
             entry("a condition inverted: ceph-return-host, not empty unrecorded", LESS_IS_DONE),
             entry("a condition inverted: ceph-return-host, personDecision == 'yes'", OWN_QUESTION),
             entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
+            entry("an end that escalates no more: reboot-nodes, endEvent", ONLY_TOLD),
+            entry("a condition inverted: hosts-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),
             entry("a choice that leads where another one leads: run-command, failureDecision == 'retry'", SAME_STEP),
             entry("a choice that leads where another one leads: run-command, failureDecision == 'wait'", SAME_STEP),
