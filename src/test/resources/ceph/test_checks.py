@@ -25,6 +25,18 @@ class HostNames(unittest.TestCase):
             self.assertRaises(Failure, Bed().require, hosts)
 
 
+class LastHost(unittest.TestCase):
+    check = script("list-last")
+
+    def test_the_host_of_the_active_manager_goes_last_and_never_that_of_a_standby(self):
+        bed = Bed()
+        bed[cluster.MANAGERS].update(active_name="granite", standbys=[{"name": "basalt"}])
+        self.assertEqual(self.check.decide(bed).nodes, [("granite", "active MGR")])
+
+        bed[cluster.MANAGERS]["active_name"] = ""
+        self.assertEqual(self.check.decide(bed).status, UNKNOWN)
+
+
 class OkToStop(unittest.TestCase):
     check = script("check-ok-to-stop")
 

@@ -33,7 +33,7 @@ public final class GivenByCall {
     public static final String ANSWER = "keptAnswer";
 
     /** The In mappings that may be empty. A template writes one for each of its fields, filled in or not. */
-    public static final Set<String> MAY_BE_EMPTY = Set.of("before", "after", "askOn");
+    public static final Set<String> MAY_BE_EMPTY = Set.of("before", "after", "askOn", "lastByCheck");
 
     private GivenByCall() {}
 

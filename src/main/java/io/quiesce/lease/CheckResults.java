@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /**
@@ -48,6 +49,15 @@ public final class CheckResults {
             read(body).forEach(earlier -> byId.put(earlier.id(), earlier));
             byId.put(check.id(), check);
             return Json.write(byId.values());
+        });
+    }
+
+    /** Replaces all checks whose id has this prefix. */
+    public void replace(String runId, String prefix, List<RecordedCheck> checks) {
+        memos.change(MemoKind.CHECKS, runId, leases.ofRun(runId).cluster(), "[]", body -> {
+            Stream<RecordedCheck> others =
+                    read(body).stream().filter(check -> !check.id().startsWith(prefix));
+            return Json.write(Stream.concat(others, checks.stream()).toList());
         });
     }
 

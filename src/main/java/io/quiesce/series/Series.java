@@ -54,9 +54,9 @@ public record Series(
                 .toList();
     }
 
-    /** Returns when the pause after the latest child run is over; empty if no child run has ended. */
+    /** Returns when the pause after the latest turn that is done is over; empty if none is done. */
     public Optional<Instant> restsUntil() {
-        return turns.stream()
+        return turns(TurnState.DONE).stream()
                 .flatMap(turn -> Stream.ofNullable(turn.child()))
                 .flatMap(child -> Stream.ofNullable(child.endedAt()))
                 .max(Comparator.naturalOrder())

@@ -47,6 +47,12 @@ final class EditedRunbook {
         return insert(after, name, Xml.call(name, phase, mappings));
     }
 
+    EditedRunbook replace(String old, String replacement) {
+        assertThat(text).contains(old);
+        text = text.replace(old, replacement);
+        return this;
+    }
+
     EditedRunbook script(String name, String content) {
         scripts.put(name, content);
         return this;

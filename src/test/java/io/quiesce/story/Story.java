@@ -61,7 +61,8 @@ abstract class Story<C extends ScriptedCluster> {
             "leave_record",
             "seen_node",
             "caution",
-            "cluster_state");
+            "cluster_state",
+            "series");
 
     private final Function<Clock, C> newHosts;
 

@@ -88,6 +88,11 @@ public final class StoredView {
         return texts.isEmpty() ? this : new StoredView(whole().set(SCRIPTS, Json.treeOf(new TreeMap<>(texts))));
     }
 
+    /** Returns the text of each script by its name. */
+    public Map<String, String> scripts() {
+        return json.has(SCRIPTS) ? Json.readMap(SUBJECT, json.path(SCRIPTS).toString()) : Map.of();
+    }
+
     public ObjectNode whole() {
         return json.deepCopy();
     }

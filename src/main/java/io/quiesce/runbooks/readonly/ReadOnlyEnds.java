@@ -5,6 +5,8 @@ import io.quiesce.basics.Json;
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Step;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.ReadOnlyRun;
@@ -16,6 +18,8 @@ import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Question;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,6 +37,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class ReadOnlyEnds {
 
     private final ReadOnlyRuns runs;
+    private final ChildRuns children;
     private final Leases leases;
     private final Plans plans;
     private final Transcript transcript;
@@ -45,6 +50,7 @@ public final class ReadOnlyEnds {
 
     ReadOnlyEnds(
             ReadOnlyRuns runs,
+            ChildRuns children,
             Leases leases,
             Plans plans,
             Transcript transcript,
@@ -55,6 +61,7 @@ public final class ReadOnlyEnds {
             TransactionTemplate transaction,
             Clock clock) {
         this.runs = runs;
+        this.children = children;
         this.leases = leases;
         this.plans = plans;
         this.transcript = transcript;
@@ -179,7 +186,12 @@ public final class ReadOnlyEnds {
 
     private Optional<String> timeout(ReadOnlyRun run) {
         Duration limit = run.kind() == ReadOnlyRun.Kind.STATUS ? settings.statusTimeout() : settings.planTimeout();
-        return clock.instant().isAfter(run.lease().takenAt().plus(limit))
+        // a series plans its children a few at a time, and each of them has the whole timeout
+        Instant since = children.ofParent(run.id()).stream()
+                .map(ChildRun::startedAt)
+                .max(Comparator.naturalOrder())
+                .orElse(run.lease().takenAt());
+        return clock.instant().isAfter(since.plus(limit))
                 ? Optional.of("The run timed out after %s.".formatted(Durations.text(limit)))
                 : Optional.empty();
     }

@@ -11,6 +11,7 @@ import io.quiesce.runbooks.rules.checks.FormRules;
 import io.quiesce.runbooks.rules.checks.LeaseFirst;
 import io.quiesce.runbooks.rules.checks.Lengths;
 import io.quiesce.runbooks.rules.checks.LimitRules;
+import io.quiesce.runbooks.rules.checks.LoopRules;
 import io.quiesce.runbooks.rules.checks.MarkupRules;
 import io.quiesce.runbooks.rules.checks.Outcomes;
 import io.quiesce.runbooks.rules.checks.ParameterRules;
@@ -111,6 +112,7 @@ public final class RunbookRules implements DeploymentRules {
                 contents.all().filter(ProcessRules::isRunbook).flatMap(LeaseFirst::leaseNotFirst);
             case SECOND_ABORT_HANDLER ->
                 contents.all().filter(ProcessRules::isRunbook).flatMap(AbortRules::secondHandler);
+            case LOOP_OVER_HOSTS -> LoopRules.loopOverHosts(contents);
             case BROKEN_EXCEPTION -> contents.all().flatMap(ReviewedException::broken);
             case DECISION_NOT_LOCAL -> ProcessRules.decisionNotLocal(contents);
             case QUESTION_MISFIT -> ProcessRules.questionMisfit(contents);

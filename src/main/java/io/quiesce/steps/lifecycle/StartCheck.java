@@ -45,7 +45,8 @@ final class StartCheck {
         String runbook = definition.getKey();
         StartConditions conditions = deployed.of(definition);
         Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
-        Map<String, StartSetting> ofSteps = RebootOption.settingsFor(conditions.steps());
+        Map<String, StartSetting> ofSteps = new TreeMap<>(RebootOption.settingsFor(conditions.steps()));
+        ofSteps.putAll(SeriesOptions.settingsFor(conditions.steps()));
         further.keySet().removeAll(ofSteps.keySet());
         Map<String, @Nullable Object> builtIn = new TreeMap<>(given);
         builtIn.keySet().removeAll(further.keySet());
@@ -86,6 +87,7 @@ final class StartCheck {
                 .refusal(cluster)
                 .or(() -> unknownNode(cluster, start.node()))
                 .or(() -> leaveOut.refusal(cluster, start.node()))
+                .or(() -> new SeriesOptions(start.settings()).refusal(cluster))
                 .or(() -> RebootOption.refusal(
                         start.settings(), cluster, start.node().stream().toList()));
     }

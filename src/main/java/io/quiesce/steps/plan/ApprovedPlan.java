@@ -17,7 +17,9 @@ import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import java.beans.Introspector;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.ObjectProvider;
@@ -81,11 +83,19 @@ public final class ApprovedPlan implements ApprovedPlans {
      * @param view the stack's part of the plan, uncut
      */
     public ShownPlan keep(String runId, Surveyed plan, PlanSurvey survey, PlanView view) {
+        return keep(runId, plan, survey, view, Map.of());
+    }
+
+    /** @param scriptsOfView the text of each script that the steps of the view run, by name */
+    public ShownPlan keep(
+            String runId, Surveyed plan, PlanSurvey survey, PlanView view, Map<String, String> scriptsOfView) {
         DrawnPlan own = drawn.of(runId, act -> act);
+        Map<String, String> scripts = new HashMap<>(own.scripts());
+        scripts.putAll(scriptsOfView);
         PlanView whole = DrawnPlanView.addTo(view, own);
         String viewDigest = whole.digest();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
-        StoredView stored = StoredView.of(whole, hash).withScripts(own.scripts());
+        StoredView stored = StoredView.of(whole, hash).withScripts(scripts);
         // a step's bean is named after its class
         String bean = Introspector.decapitalize(survey.getClass().getSimpleName());
         plans.keep(runId, plan.cluster(), hash, stored.addedTo(PlanBody.write(plan, own, viewDigest)), bean);

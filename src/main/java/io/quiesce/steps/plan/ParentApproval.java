@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** The approval of a series covers a child whose fresh plan stays within the plan that was approved for it. */
 @Component
-final class ParentApproval implements StandingApproval {
+public final class ParentApproval implements StandingApproval {
 
     private static final int NAMED = 5;
 
@@ -62,7 +62,8 @@ final class ParentApproval implements StandingApproval {
         return approver.map(person -> new Grant(person, "Approved with the series %s.".formatted(child.parentId())));
     }
 
-    private List<PlanChange> changes(ChildRun child, PlannedChild planned) {
+    /** Returns what the plan of a child holds beyond an approved one; empty if that approval covers it. */
+    public List<PlanChange> changes(ChildRun child, PlannedChild planned) {
         StoredPlan agreed = plans.of(planned.runId())
                 .filter(plan -> plan.hash().equals(planned.hash()))
                 .orElse(null);

@@ -79,10 +79,14 @@ final class RenewOldPlan implements Step {
             context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
-        checks.repeat(context);
-        return survey.run(context) instanceof Outcome.Done surveyed
-                ? renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed))
-                : Outcome.again(Duration.ZERO);
+        if (context.round() == 0) {
+            checks.repeat(context);
+        }
+        Outcome outcome = survey instanceof ComposedSurvey composed ? composed.repeat(context) : survey.run(context);
+        if (outcome instanceof Outcome.Done surveyed) {
+            return renew(context, agreed.get(), survey, withChecks(context.runId(), surveyed));
+        }
+        return outcome instanceof Outcome.Again ? outcome : Outcome.again(Duration.ZERO);
     }
 
     private StoredPlan storedPlan(String runId) {
@@ -110,12 +114,18 @@ final class RenewOldPlan implements Step {
         String body = storedPlan(runId).body();
         WholePlan now = PlanBody.wholePlan(body, survey.plan());
         WholePlan before = PlanBody.wholePlan(agreed.body(), survey.plan());
-        // an earlier release listed less of the same diagram, which is no change of the plan
-        boolean isOnlyLonger =
-                !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
-        List<PlanChange> changes =
-                new ArrayList<>(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(body)));
-        changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+        List<PlanChange> changes = new ArrayList<>(PlanChanges.ofChecks(ownChecks(agreed.body()), ownChecks(body)));
+        if (survey instanceof ComposedSurvey composed) {
+            changes.addAll(composed.changesOfParts(before.plan(), now.plan()));
+            changes.addAll(PlanChanges.between(
+                    new WholePlan(composed.withoutParts(before.plan()), before.drawn()),
+                    new WholePlan(composed.withoutParts(now.plan()), now.drawn())));
+        } else {
+            // an earlier release listed less of the same diagram, which is no change of the plan
+            boolean isOnlyLonger =
+                    !PlanBody.listsEveryCommand(agreed.body()) && ReleasedRows.areSame(before.drawn(), now.drawn());
+            changes.addAll(PlanChanges.between(before, isOnlyLonger ? new WholePlan(now.plan(), before.drawn()) : now));
+        }
         String verdict = verdict(agreed, changes.size());
         if (changes.isEmpty()) {
             plans.approve(runId, agreed.by());
@@ -126,6 +136,12 @@ final class RenewOldPlan implements Step {
                 ? surveyed
                 : Outcome.failed(
                         failure(PLAN_OUTDATED, verdict), withChanges(runId, now.cluster(), surveyed, agreed, changes));
+    }
+
+    private static List<RecordedCheck> ownChecks(String body) {
+        return PlanBody.checks(body).stream()
+                .filter(check -> !check.id().startsWith(ComposedSurvey.PART_CHECK))
+                .toList();
     }
 
     private String verdict(AgreedPlan agreed, int changes) {

@@ -572,6 +572,7 @@ class BrokenRunbooksTest {
                 Rule.LIMIT_EXCEEDED,
                 Rule.UNUSABLE_SCRIPT,
                 Rule.SECOND_ABORT_HANDLER,
+                Rule.LOOP_OVER_HOSTS,
                 Rule.QUESTION_MISFIT));
         assertThat(mutations().map(Mutation::rule).collect(Collectors.toSet())).isEqualTo(ofFiles);
     }

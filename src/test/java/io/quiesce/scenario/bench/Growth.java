@@ -7,9 +7,9 @@ import java.util.Map;
  * The same figures at the usual size and at ten times that size, in one run of a benchmark. Other programs change both, so
  * only their ratio counts.
  */
-record Growth(Map<String, Double> usual, Map<String, Double> tenfold) {
+public record Growth(Map<String, Double> usual, Map<String, Double> tenfold) {
 
-    double of(String figure) {
+    public double of(String figure) {
         return tenfold.get(figure) / usual.get(figure);
     }
 

@@ -39,6 +39,7 @@ record PhaseTemplate(
     static final String NO_NAME = "is not a name of letters, digits and '_' that begins with a letter";
 
     private static final String WAITING = "Waiting";
+    private static final String SERIES = "roll-nodes";
     private static final String LIMIT = "drainLimit";
 
     static final List<PhaseTemplate> ALL = List.of(
@@ -61,6 +62,13 @@ record PhaseTemplate(
                     List.of("poll", "drain", "timeout"),
                     Map.of(),
                     List.of(cost("What does it cost to go on too early?", WAITING))),
+            new PhaseTemplate(
+                    SERIES,
+                    1,
+                    "seriesOutcome",
+                    List.of("rolling", "series", "loop", "for each host", "one at a time"),
+                    Map.of(),
+                    List.of()),
             new PhaseTemplate(
                     "run-check",
                     1,
@@ -146,6 +154,10 @@ record PhaseTemplate(
                         Binding.TAKEN_BACK,
                         OUTCOME,
                         outcomeField(outcome, "A gateway can read it, such as ${%s == 'done'}.".formatted(outcome)));
+        if (process.equals(SERIES)) {
+            // tells a rejected plan from an abandoned series
+            draft.fixed(Binding.TAKEN_BACK, "planDecision", "planDecision");
+        }
         for (StepInput input : inputs()) {
             if (input.name().equals(GivenByCall.KEEP_AS)) {
                 draft.field(Binding.TAKEN_BACK, GivenByCall.ANSWER, input);

@@ -36,6 +36,7 @@ public record ReviewedException(String file, String element, String name, Rule r
     private static final Set<Rule> POSSIBLE = EnumSet.of(
             Rule.ABANDONMENT_IGNORED,
             Rule.ENDLESS_WAIT,
+            Rule.LOOP_OVER_HOSTS,
             Rule.STEP_TOO_EARLY,
             Rule.STEP_WITHOUT_ITS_END,
             Rule.DONE_UNSEEN,

@@ -1,0 +1,178 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.inventory.WrittenDuration;
+import io.quiesce.plan.TimeFormat;
+import io.quiesce.series.Pace;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.steps.support.StartRefused;
+import io.quiesce.steps.support.StartSetting;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The start variables that every runbook with a series takes, beside those of its stack. Pure.
+ *
+ * @param settings all settings of the run
+ */
+public record SeriesOptions(Map<String, String> settings) {
+
+    private static final String PLAN_SERIES = "planSeries";
+
+    private static final String ONLY_NODES = "onlyNodes";
+    private static final String ONLY_REMAINING = "onlyRemaining";
+    private static final String BATCH_BY = "batchBy";
+    private static final String PAUSE_AFTER_FIRST = "pauseAfterFirst";
+    private static final String PAUSE_BETWEEN = "pauseBetween";
+    private static final String NOT_AFTER = "notAfter";
+
+    private static final int MAX_NODES_TEXT = 2000;
+    private static final Duration MAX_PAUSE = Duration.ofDays(1);
+
+    private static final Map<String, StartSetting> SETTINGS = Map.of(
+            ONLY_NODES, new StartSetting("", SeriesOptions::checkedNodes),
+            ONLY_REMAINING, StartSetting.choice(ONLY_REMAINING, "true", "false", "false"),
+            BATCH_BY, new StartSetting("", UnaryOperator.identity()),
+            PAUSE_AFTER_FIRST, StartSetting.choice(PAUSE_AFTER_FIRST, "true", "false", "false"),
+            PAUSE_BETWEEN, new StartSetting("", SeriesOptions::checkedPause),
+            NOT_AFTER, new StartSetting("", SeriesOptions::checkedTime));
+
+    public SeriesOptions {
+        settings = Map.copyOf(settings);
+    }
+
+    /** Returns the start variables of a runbook that has the steps with these bean names; none without a series. */
+    static Map<String, StartSetting> settingsFor(Set<String> steps) {
+        if (!steps.contains(PLAN_SERIES)) {
+            return Map.of();
+        }
+        Map<String, StartSetting> all = new TreeMap<>(SETTINGS);
+        Stream.of(RebootOption.values()).forEach(option -> all.put(option.variable(), option.setting()));
+        return all;
+    }
+
+    /** The selector that narrows the series down. A plain {@code node} counts as one. */
+    public Optional<String> onlyNodes() {
+        return setting(ONLY_NODES).or(() -> setting(NodeSelector.NODE));
+    }
+
+    public boolean onlyRemaining() {
+        return isOn(ONLY_REMAINING);
+    }
+
+    /** The fact whose value the nodes of one batch share. */
+    public Optional<String> batchBy() {
+        return setting(BATCH_BY);
+    }
+
+    public boolean patches() {
+        return RebootOption.PATCH.isOn(settings);
+    }
+
+    /** A patch may make a reboot necessary, so with one only the child can tell. */
+    public boolean asksNeededFirst() {
+        return RebootOption.ONLY_IF_NEEDED.isOn(settings) && !patches();
+    }
+
+    /** @param start when the run was started; a time of day means its next occurrence */
+    public Pace pace(Instant start) {
+        return new Pace(
+                isOn(PAUSE_AFTER_FIRST),
+                setting(PAUSE_BETWEEN).map(Duration::parse).orElse(Duration.ZERO),
+                setting(NOT_AFTER).map(text -> instant(text, start)).orElse(null));
+    }
+
+    /** Returns the start variables of a child but for cluster and reason: its nodes, and the settings of the stack. */
+    public Map<String, String> ofChild(List<String> nodes) {
+        Map<String, String> passed = new TreeMap<>(settings);
+        passed.keySet().removeAll(SETTINGS.keySet());
+        // a runbook that neither patches nor reboots does not know these variables
+        Stream.of(RebootOption.values())
+                .filter(option -> !option.isOn(settings))
+                .forEach(option -> passed.remove(option.variable()));
+        passed.put(NodeSelector.NODE, String.join(",", nodes));
+        return passed;
+    }
+
+    /** Returns why the options do not fit the cluster; empty if they do. */
+    Optional<String> refusal(Cluster cluster) {
+        if (setting(ONLY_NODES).isPresent() && setting(NodeSelector.NODE).isPresent()) {
+            return Optional.of("The variables 'node' and 'onlyNodes' are both given, expected only one of them.");
+        }
+        return setting(ONLY_NODES)
+                .flatMap(nodes -> NodeSelector.refusal(nodes, List.of(cluster)))
+                .or(() -> batchBy()
+                        .filter(fact -> cluster.nodes().stream()
+                                .noneMatch(node -> node.facts().containsKey(fact)))
+                        .map(fact ->
+                                "The variable 'batchBy' is '%s', expected a fact that the nodes of %s have in the inventory."
+                                        .formatted(fact, cluster.name())));
+    }
+
+    private Optional<String> setting(String name) {
+        return Optional.ofNullable(settings.get(name));
+    }
+
+    private boolean isOn(String name) {
+        return "true".equals(settings.get(name));
+    }
+
+    private static String checkedNodes(String value) {
+        if (value.length() > MAX_NODES_TEXT) {
+            throw new StartRefused(
+                    "The variable 'onlyNodes' has %d characters, expected %d at the most. Name roles instead."
+                            .formatted(value.length(), MAX_NODES_TEXT));
+        }
+        return value;
+    }
+
+    private static String checkedPause(String value) {
+        return value.isEmpty()
+                ? value
+                : WrittenDuration.parse(value)
+                        .filter(pause -> !pause.isNegative() && pause.compareTo(MAX_PAUSE) <= 0)
+                        .orElseThrow(() -> new StartRefused(
+                                "The variable 'pauseBetween' is '%s', expected a time such as 10 minutes, of 1 day at the most."
+                                        .formatted(value)))
+                        .toString();
+    }
+
+    private static String checkedTime(String value) {
+        try {
+            if (!value.isEmpty()) {
+                instant(value, Instant.EPOCH);
+            }
+            return value;
+        } catch (DateTimeException unreadable) {
+            throw new StartRefused("The variable 'notAfter' is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
+                    .formatted(value));
+        }
+    }
+
+    private static Instant instant(String text, Instant start) {
+        if (!text.contains("-")) {
+            LocalTime time = LocalTime.parse(text, DateTimeFormatter.ofPattern("H:mm"));
+            ZonedDateTime begun = start.atZone(TimeFormat.zone());
+            ZonedDateTime today = begun.with(time);
+            return (today.isAfter(begun) ? today : begun.plusDays(1).with(time)).toInstant();
+        }
+        String iso = text.replace(' ', 'T');
+        return iso.matches(".*T[0-9:.]+")
+                ? LocalDateTime.parse(iso).atZone(TimeFormat.zone()).toInstant()
+                : OffsetDateTime.parse(iso).toInstant();
+    }
+}

@@ -1,0 +1,44 @@
+package io.quiesce.steps.series;
+
+import io.quiesce.basics.Json;
+import io.quiesce.lease.PlannedChild;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.CheckCode;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.RecordedCheck;
+import io.quiesce.runbooks.approval.PlanRow;
+import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.runbooks.approval.StoredView;
+import io.quiesce.series.Turn;
+import io.quiesce.steps.plan.PlanBody;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What the plan-only run of a turn has found.
+ *
+ * @param findings without those that repeat its checks
+ * @param scripts the text of each script, by name
+ */
+record ChildPlan(
+        Turn turn,
+        PlannedChild run,
+        List<Finding> findings,
+        List<RecordedCheck> checks,
+        List<PlanRow> steps,
+        Map<String, String> scripts) {
+
+    static ChildPlan of(Turn turn, StoredPlan plan) {
+        StoredView view = StoredView.in(plan.body()).orElseThrow();
+        return new ChildPlan(
+                turn,
+                new PlannedChild(plan.runId(), plan.hash()),
+                plan.findings().stream()
+                        .filter(finding -> !CheckCode.includes(finding.code()))
+                        .toList(),
+                PlanBody.checks(plan.body()),
+                Json.read("the plan of a child run", view.whole(), PlanView.class)
+                        .steps(),
+                view.scripts());
+    }
+}

@@ -1,0 +1,155 @@
+package io.quiesce.steps.series;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Node;
+import io.quiesce.lease.CheckResults;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.Finding;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.series.Listing;
+import io.quiesce.series.Series;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.reboot.RebootNeeded;
+import io.quiesce.steps.support.RunScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Lists the turns of a series over the nodes of one cluster. A listing with a blocking finding has no turn. */
+@Component
+final class NodeTurns {
+
+    private final SeriesStore store;
+    private final ChildRuns children;
+    private final ReadOnlyStarts starts;
+    private final CheckResults checks;
+
+    NodeTurns(SeriesStore store, ChildRuns children, ReadOnlyStarts starts, CheckResults checks) {
+        this.store = store;
+        this.children = children;
+        this.starts = starts;
+        this.checks = checks;
+    }
+
+    Listing list(StepContext context, SeriesOrder order) {
+        RunScope scope = RunScope.of(context);
+        SeriesOptions options = new SeriesOptions(scope.lease().settings());
+        String cluster = scope.cluster().name();
+        Optional<Series> earlier =
+                options.onlyRemaining() ? store.before(context.runId(), cluster, order.runbook()) : Optional.empty();
+        Set<String> names = new LinkedHashSet<>(scope.remainingNodes(order.nodes()));
+        options.onlyNodes().ifPresent(only -> names.retainAll(Set.copyOf(scope.selectedNodes(only))));
+        earlier.ifPresent(series -> names.retainAll(Set.copyOf(series.nodesLeft())));
+        Optional<Finding> obstacle = faultOfDiagram(scope, order)
+                .or(() -> foreignNodes(scope, order, options))
+                .or(() -> withoutBatch(scope, names, options));
+        if (options.onlyRemaining() && earlier.isEmpty()) {
+            obstacle = obstacle.or(
+                    () -> Optional.of(Finding.blocks(cluster, SeriesCode.NO_EARLIER_SERIES, order.runbook())));
+        }
+        if (obstacle.isPresent()) {
+            return new Listing(order.runbook(), List.of(), List.of(), List.of(obstacle.get()));
+        }
+        List<String> notNeeded =
+                options.asksNeededFirst() ? notNeeded(context, scope.targets(List.copyOf(names))) : List.of();
+        notNeeded.forEach(names::remove);
+        return new Listing(
+                order.runbook(),
+                TurnOrder.of(nodes(scope, names), options.batchBy(), last(context.runId(), order)),
+                notNeeded,
+                notes(cluster, earlier, notNeeded, names));
+    }
+
+    private Optional<Finding> faultOfDiagram(RunScope scope, SeriesOrder order) {
+        String runId = scope.lease().runId();
+        String runbook = scope.lease().runbook();
+        if (children.of(runId).isPresent()) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NESTED));
+        }
+        if (!starts.isDeployed(order.runbook())) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NO_RUNBOOK, order.runbook()));
+        }
+        if (!order.lastByCheck().isEmpty() && results(runId, order).isEmpty()) {
+            return Optional.of(Finding.blocks(runbook, SeriesCode.NO_SUCH_CHECK, order.lastByCheck()));
+        }
+        return scope.refusal(order.nodes()).map(why -> Finding.blocks(runbook, SeriesCode.INVALID_NODES, why));
+    }
+
+    /** A role may reach beyond the series. A node that a person has named must not be dropped in silence. */
+    private static Optional<Finding> foreignNodes(RunScope scope, SeriesOrder order, SeriesOptions options) {
+        Set<String> ofSeries = Set.copyOf(scope.selectedNodes(order.nodes()));
+        List<String> foreign = options.onlyNodes().stream()
+                .flatMap(only -> List.of(only.split(",")).stream())
+                .map(String::strip)
+                .filter(word -> scope.cluster().node(word).isPresent() && !ofSeries.contains(word))
+                .toList();
+        return foreign.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.blocks(scope.cluster().name(), SeriesCode.NOT_OF_SERIES, foreign, order.nodes()));
+    }
+
+    private static Optional<Finding> withoutBatch(RunScope scope, Set<String> names, SeriesOptions options) {
+        return options.batchBy().flatMap(fact -> {
+            List<String> lacking = nodes(scope, names).stream()
+                    .filter(node -> TurnOrder.lacks(node, fact))
+                    .map(Node::name)
+                    .toList();
+            return lacking.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Finding.blocks(scope.cluster().name(), SeriesCode.NO_BATCH, lacking, fact));
+        });
+    }
+
+    /** A node whose answer is unknown stays in the series. Its child asks again, and then asks a person. */
+    private static List<String> notNeeded(StepContext context, List<Target> targets) {
+        Map<Target, Reading<Boolean>> needed = RebootNeeded.of(context, targets);
+        return targets.stream()
+                .filter(target -> Optional.ofNullable(needed.get(target))
+                        .flatMap(Reading::asOptional)
+                        .equals(Optional.of(false)))
+                .map(Target::node)
+                .toList();
+    }
+
+    private static List<Node> nodes(RunScope scope, Set<String> names) {
+        return names.stream()
+                .map(name -> scope.cluster().node(name).orElseThrow())
+                .toList();
+    }
+
+    private Map<String, String> last(String runId, SeriesOrder order) {
+        Map<String, String> last = new HashMap<>();
+        results(runId, order).forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
+        return last;
+    }
+
+    private List<CheckResult> results(String runId, SeriesOrder order) {
+        return checks.recorded(runId).stream()
+                .filter(check -> check.name().equals(order.lastByCheck()))
+                .flatMap(check -> check.results().stream())
+                .toList();
+    }
+
+    private static List<Finding> notes(
+            String cluster, Optional<Series> earlier, List<String> notNeeded, Set<String> taken) {
+        List<Finding> notes = new ArrayList<>();
+        earlier.ifPresent(series ->
+                notes.add(Finding.informs(cluster, SeriesCode.CONTINUES, series.runId(), series.nodesLeft())));
+        if (!notNeeded.isEmpty()) {
+            notes.add(Finding.informs(cluster, SeriesCode.NOT_NEEDED, notNeeded));
+        }
+        if (taken.isEmpty()) {
+            notes.add(Finding.informs(cluster, SeriesCode.NOTHING_TO_DO));
+        }
+        return notes;
+    }
+}

@@ -1,0 +1,119 @@
+package io.quiesce.steps.series;
+
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.series.Series;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.series.Turn;
+import io.quiesce.series.TurnProgress;
+import io.quiesce.series.TurnState;
+import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.lifecycle.SeriesOptions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Starts the plan-only runs of a series, a few at a time, and collects their plans. */
+@Component
+final class PlanRuns {
+
+    /** Their checks often ask the same node, and other runs need worker threads too. */
+    static final int AT_ONCE = 4;
+
+    private final SeriesStore store;
+    private final Children children;
+    private final ReadOnlyRuns readOnlyRuns;
+    private final Plans plans;
+
+    PlanRuns(SeriesStore store, Children children, ReadOnlyRuns readOnlyRuns, Plans plans) {
+        this.store = store;
+        this.children = children;
+        this.readOnlyRuns = readOnlyRuns;
+        this.plans = plans;
+    }
+
+    /**
+     * Starts further runs, and returns whether any is active. Starts none once a turn has no plan: the series is
+     * blocked then, and each further run might only wait for the same timeout.
+     */
+    boolean advance(StepContext context, Series series) {
+        List<TurnProgress> turns = series.turns(TurnState.WAITING);
+        long active = turns.stream()
+                .flatMap(turn -> Stream.ofNullable(turn.planRun()))
+                .filter(run -> run.endedAt() == null)
+                .count();
+        if (!missing(series).isEmpty()) {
+            return active > 0;
+        }
+        List<TurnProgress> next = turns.stream()
+                .filter(turn -> turn.planRun() == null)
+                .limit(Math.max(0, AT_ONCE - active))
+                .toList();
+        for (TurnProgress turn : next) {
+            if (!start(context, series, turn.turn())) {
+                break;
+            }
+            active++;
+        }
+        return active > 0;
+    }
+
+    private boolean start(StepContext context, Series series, Turn turn) {
+        Lease lease = context.lease();
+        Map<String, String> variables = new HashMap<>(new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
+        variables.put("cluster", lease.cluster());
+        variables.put("reason", lease.reason());
+        try {
+            children.plan(context, series.planKey(turn), series.runbook(), variables);
+            return true;
+        } catch (RuntimeException problem) {
+            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            store.refused(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            return false;
+        }
+    }
+
+    /** Returns a blocking finding for each turn whose run was refused, or has ended without an answer. */
+    List<Finding> missing(Series series) {
+        Map<String, ReadOnlyRun> runs = new HashMap<>();
+        readOnlyRuns
+                .of(series.turns().stream()
+                        .flatMap(turn -> Stream.ofNullable(turn.planRun()))
+                        .map(ChildRun::id)
+                        .toList())
+                .forEach(run -> runs.put(run.id(), run));
+        List<Finding> findings = new ArrayList<>();
+        for (TurnProgress turn : series.turns()) {
+            ChildRun child = turn.planRun();
+            ReadOnlyRun run = child == null ? null : runs.get(child.id());
+            if (!turn.refusal().isEmpty()) {
+                findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, turn.refusal()));
+            } else if (run != null
+                    && run.endedAt() != null
+                    && (run.answer() == null || run.answer() == Answer.UNKNOWN)) {
+                String why = run.answer() == null ? "Its run was aborted or deleted." : run.why();
+                findings.add(Finding.blocks(turn.name(), SeriesCode.NO_PLAN, why));
+            }
+        }
+        return findings;
+    }
+
+    /** Returns the plans that there are, in the order of their turns. */
+    List<ChildPlan> plans(Series series) {
+        return series.turns().stream()
+                .flatMap(turn -> Stream.ofNullable(turn.planRun())
+                        .flatMap(run -> plans.of(run.id()).stream())
+                        .map(plan -> ChildPlan.of(turn.turn(), plan)))
+                .toList();
+    }
+}

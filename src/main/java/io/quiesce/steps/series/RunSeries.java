@@ -1,0 +1,126 @@
+package io.quiesce.steps.series;
+
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.PlannedChild;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.series.Series;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.series.TurnProgress;
+import io.quiesce.series.TurnState;
+import io.quiesce.steps.lifecycle.Children;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.StepFailureReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** Each round decides from the stored series alone, so the step may be repeated at any point. */
+@Described(
+        name = "Run series",
+        internal = true,
+        text = "Starts the runbook of each node of the approved series, one after the other. It fails at the first "
+                + "run that does not end well, and ends early for a pause. Reached again, it goes on.",
+        sets = {
+            @Described.Sets(name = "seriesPaused", text = "true if a person must resume the series"),
+            @Described.Sets(name = "allNodesDone", text = "true if no node is left"),
+            @Described.Sets(name = "seriesProgress", text = "how far the series has come, in words")
+        },
+        plan = true)
+@Component
+final class RunSeries implements Step {
+
+    /** The end of a child wakes the step at once. The poll finds a wake-up that was missed, and people's requests. */
+    static final Duration POLL = Duration.ofSeconds(1);
+
+    private final SeriesStore store;
+    private final Children children;
+
+    RunSeries(SeriesStore store, Children children) {
+        this.store = store;
+        this.children = children;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        if (context.round() == 0) {
+            context.approvedPlan(SeriesPlan.class);
+        }
+        Series series = series(context);
+        Series.Pause paused = series.paused();
+        if (paused != null && paused.workId().equals(context.workId())) {
+            return ended(series, true);
+        }
+        if (paused != null || series.begunAt() == null) {
+            store.goOn(context.runId());
+        }
+        return move(context, series);
+    }
+
+    private Outcome move(StepContext context, Series series) {
+        return switch (Move.of(series, context.now())) {
+            case FOLLOW -> follow(context, series.first(TurnState.RUNNING).orElseThrow());
+            case ASK ->
+                Outcome.failed(SeriesSentences.failure(
+                        name(), series, series.first(TurnState.FAILED).orElseThrow()));
+            case END -> end(context, series, "");
+            case END_LATE -> end(context, series, "It is too late to start another node. ");
+            case PAUSE -> {
+                store.pause(series, context.workId());
+                yield ended(series, true);
+            }
+            case REST -> Outcome.again(POLL);
+            case BEGIN -> {
+                store.begin(
+                        context.runId(),
+                        series.first(TurnState.WAITING).orElseThrow().name());
+                yield move(context, series(context));
+            }
+        };
+    }
+
+    private Outcome follow(StepContext context, TurnProgress turn) {
+        if (turn.child() != null) {
+            return Outcome.again(POLL);
+        }
+        PlannedChild planned = context.approvedPlan(SeriesPlan.class)
+                .of(turn.turn())
+                .orElseThrow(() -> ApprovedPlan.refusal(
+                        StepFailureReason.NOT_IN_PLAN, "The approved plan does not have %s.".formatted(turn.name())));
+        try {
+            ChildRun child = children.start(context, turn.childKey(), planned);
+            context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
+            return Outcome.again(POLL);
+        } catch (RuntimeException problem) {
+            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            store.refused(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
+            return move(context, series(context));
+        }
+    }
+
+    private static Outcome end(StepContext context, Series series, String why) {
+        List<String> left = series.nodesLeft();
+        if (!left.isEmpty()) {
+            context.note(Finding.abridged("%sLeft for a later series: %s.".formatted(why, Naming.all(left))));
+        }
+        return ended(series, false);
+    }
+
+    private static Outcome ended(Series series, boolean paused) {
+        return Outcome.done(Map.of(
+                "seriesPaused", paused,
+                "allNodesDone", series.nodesLeft().isEmpty(),
+                "seriesProgress", SeriesSentences.progress(series)));
+    }
+
+    private Series series(StepContext context) {
+        return store.of(context.runId())
+                .orElseThrow(() -> new IllegalStateException("the run %s has no series".formatted(context.runId())));
+    }
+}

@@ -1,0 +1,72 @@
+package io.quiesce.story;
+
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.scenario.Run;
+import io.quiesce.series.Series;
+import io.quiesce.series.SeriesControl;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.series.TurnProgress;
+import io.quiesce.series.TurnState;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+
+/** The base of the stories about a series. */
+abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
+
+    static final String DONE = "End_NodesAreRebooted";
+    static final String LEFT = "End_NodesAreLeft";
+
+    @Autowired
+    SeriesControl control;
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    private SeriesStore store;
+
+    @Autowired
+    private ChildRuns children;
+
+    SeriesStory(Function<Clock, C> newHosts) {
+        super(newHosts);
+    }
+
+    Series series(StoryRun run) {
+        return store.of(run.id()).orElseThrow();
+    }
+
+    List<TurnState> states(StoryRun run) {
+        return series(run).turns().stream().map(TurnProgress::state).toList();
+    }
+
+    List<ChildRun> children(StoryRun run, boolean planOnly) {
+        return children.ofParent(run.id()).stream()
+                .filter(child -> child.planOnly() == planOnly)
+                .toList();
+    }
+
+    /** Lets time pass until this turn has an active run, and returns that. */
+    StoryRun child(StoryRun run, String turn) {
+        run.until("a run for " + turn, () -> activeChild(run, turn).isPresent());
+        return new StoryRun(new Run(port, activeChild(run, turn).orElseThrow().id()), port, time, jdbc);
+    }
+
+    private Optional<ChildRun> activeChild(StoryRun run, String turn) {
+        return series(run)
+                .first(TurnState.RUNNING)
+                .filter(its -> its.name().equals(turn))
+                .map(TurnProgress::child);
+    }
+
+    /** Has the run of a host fail at its reboot, and abandons it. The host is fine afterwards. */
+    void abandon(StoryRun run, String node) {
+        child(run, node).failsAt("Task_RebootHosts", node).answer("abandon");
+        hosts.fix(node, Fault.REFUSES_REBOOT);
+    }
+}
