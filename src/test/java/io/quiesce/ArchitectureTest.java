@@ -153,6 +153,7 @@ class ArchitectureTest {
                         "io.quiesce.notifications..",
                         "io.quiesce.powerfailure..",
                         "io.quiesce.schedule..",
+                        "io.quiesce.series..",
                         "io.quiesce.status..",
                         "io.quiesce.runs..",
                         "io.quiesce.metrics..")

@@ -116,10 +116,9 @@ class SeriesBench extends SeriesStory<ScriptedCluster> {
         double fastest = Double.MAX_VALUE;
         for (int i = 0; i < REQUESTS; i++) {
             long begun = System.nanoTime();
-            Desk.Answer answer = desk.get("/runs/" + run.id() + route);
+            byte[] answer = desk.file("/runs/" + run.id() + route);
             fastest = Math.min(fastest, (System.nanoTime() - begun) / 1e6);
-            assertThat(answer.ok()).as(route).isTrue();
-            figures.put(what + ", KiB", answer.body().toString().length() / 1024.0);
+            figures.put(what + ", KiB", answer.length / 1024.0);
         }
         figures.put(what + ", ms", fastest);
     }

@@ -15,6 +15,9 @@ public interface ComposedSurvey extends PlanSurvey {
     /** Begins the id of each check that a part has made. */
     String PART_CHECK = "part:";
 
+    /** Whether an earlier round of this piece of work has begun the survey. */
+    boolean isUnderWay(StepContext context);
+
     /** Like {@link #run}, with the inputs that made the stored plan. */
     Outcome repeat(StepContext context);
 

@@ -79,7 +79,7 @@ final class RenewOldPlan implements Step {
             context.note("The plan is old. It was made by an earlier release, and is not surveyed again.");
             return Outcome.done();
         }
-        if (context.round() == 0) {
+        if (!(survey instanceof ComposedSurvey begun && begun.isUnderWay(context))) {
             checks.repeat(context);
         }
         Outcome outcome = survey instanceof ComposedSurvey composed ? composed.repeat(context) : survey.run(context);

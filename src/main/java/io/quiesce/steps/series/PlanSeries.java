@@ -118,6 +118,13 @@ final class PlanSeries implements ComposedSurvey {
     }
 
     @Override
+    public boolean isUnderWay(StepContext context) {
+        return store.of(context.runId())
+                .filter(series -> series.planning().equals(context.workId()))
+                .isPresent();
+    }
+
+    @Override
     public Outcome repeat(StepContext context) {
         return survey(
                 context,
