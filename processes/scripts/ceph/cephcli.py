@@ -21,6 +21,8 @@ ask() {
 }"""
 ANSWER = re.compile(r"(.*?)\n@@ exit (\d+)\n(.*?)^@@ end\n", re.DOTALL | re.MULTILINE)
 NO_KEY = re.compile(r"\[errno (2|13)\]|conf_read_file|unable to find a keyring")
+# Some builds of Ceph 18 and 19 print a pool's read balance as a bare inf or nan, which is not JSON.
+STRING_OR_NOT_FINITE = re.compile(r'("[^"\\]*(?:\\.[^"\\]*)*")|-?\b(?:inf|nan)\b')
 
 Command = List[str]
 _way: List[Command] = []
@@ -87,6 +89,10 @@ def parsed(command: Command, answer: Answer, expected: Sequence[int] = (0,)) -> 
     text = answer.text(title(command), expected)
     try:
         return json.loads(text)
+    except ValueError:
+        pass
+    try:
+        return json.loads(STRING_OR_NOT_FINITE.sub(lambda found: found.group(1) or "null", text))
     except ValueError:
         raise Failure(f"{title(command)} printed no JSON: {last_line(text)}") from None
 

@@ -54,6 +54,15 @@ class Calls(unittest.TestCase):
 
         self.assertEqual(self.call("check-health.py")[0], 0)
 
+    def test_inf_and_nan_in_an_answer_are_read_and_texts_stay_as_they_are(self):
+        self.install("ceph", r"""printf %s '{"scores":[inf,-nan,-inf,nan],"health":{"checks":{"X":{"muted":false,
+            "severity":"HEALTH_WARN","summary":{"count":inf,"message":"pool \"a:inf,\" is nan"}}}}}'""")
+
+        code, out = self.call("check-health.py")
+
+        self.assertEqual(code, 1, out)
+        self.assertIn('object: X: pool "a:inf," is nan\n', out)
+
     def test_no_quorum_is_critical(self):
         self.install("ceph", "echo timed out >&2; exit 1")
 
