@@ -47,6 +47,7 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
+    @Tag("crash")
     @Test
     void anEngineThatIsKilledAtEachActOfARunDoesEachOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, ACTING, false);
@@ -57,6 +58,7 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
+    @Tag("crash")
     @Test
     void anEngineThatIsKilledAtTheChangesOfCephAndPlainHostsMakesEachOnce() {
         Set<String> changing = Set.of(
