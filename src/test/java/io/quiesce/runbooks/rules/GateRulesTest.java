@@ -61,8 +61,17 @@ class GateRulesTest {
                 .isEqualTo(isSafe ? List.of() : List.of(Rule.FORCE_NOT_CONFIRMED));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Check, true", "Stop, false"})
+    void aRetryMustRepeatTheGate(String afterRetry, boolean isSafe) {
+        String ask = question("Ask", "retry", "") + flows("Failed", "Ask", afterRetry);
+
+        assertThat(broken(CHECK + FAILED + STOP + ask + flows("Lease", "Check", "Stop", "End")))
+                .isEqualTo(isSafe ? List.of() : List.of(Rule.FORCE_NOT_CONFIRMED));
+    }
+
     @Test
-    void theSharedPhaseIsSafeUntilItsConfirmationIsInverted() {
+    void theSharedPhaseIsSafeUntilItsConfirmationIsInvertedOrItsRetryGoesOn() {
         String gate = Xml.call("Check", "run-check", in("nodes", "all") + in("command", "check-disks"));
         Map<String, String> files = Xml.withShipped(Xml.runbook(gate
                 + Xml.handler("Abandoned", "<escalationEventDefinition/>")
@@ -71,6 +80,10 @@ class GateRulesTest {
 
         assertThat(Shipped.broken(files)).extracting(Violation::rule).doesNotContain(Rule.FORCE_NOT_CONFIRMED);
         assertThat(Shipped.broken(Shipped.swapped(files, "run-check.bpmn", "== 'confirm'", "== 'refuse'")))
+                .extracting(Violation::rule)
+                .contains(Rule.FORCE_NOT_CONFIRMED);
+        String retry = "sourceRef=\"Gateway_AfterFailure\" targetRef=\"%s\"";
+        assertThat(Shipped.broken(Shipped.swapped(files, "run-check.bpmn", retry.formatted("Gateway_CheckAgainJoin"), retry.formatted("End_Done"))))
                 .extracting(Violation::rule)
                 .contains(Rule.FORCE_NOT_CONFIRMED);
     }

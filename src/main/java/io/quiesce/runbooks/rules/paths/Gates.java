@@ -5,7 +5,7 @@ import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 
 /**
- * Models a check as a gate. A failed gate marks its path until the check runs again, a person retries or abandons, or
+ * Models a check as a gate. A failed gate marks its path until the check runs again, a person abandons, or
  * two people agree to go on.
  */
 final class Gates {
@@ -14,7 +14,6 @@ final class Gates {
     static final String ONLY_REPORTS = "only reports";
 
     private static final String FAILED = Path.NOT_SEEN + "gate ";
-    private static final Set<String> STAYS_BEFORE_GATE = Set.of("retry", "abandon");
 
     private Gates() {}
 
@@ -32,7 +31,7 @@ final class Gates {
     }
 
     static Path answered(String choice, Path path) {
-        return STAYS_BEFORE_GATE.contains(choice) ? cleared(path) : path;
+        return choice.equals("abandon") ? cleared(path) : path;
     }
 
     static Path cleared(Path path) {
