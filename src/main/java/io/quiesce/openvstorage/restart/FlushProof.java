@@ -27,10 +27,10 @@ public final class FlushProof {
 
     private static Optional<String> doubt(String node, String key, Optional<Volume> volume, VolumeSample sample) {
         if (volume.isEmpty()) {
-            // a volume that a complete listing lacks was deleted
+            // a volume that a complete listing of its vPool lacks was deleted; a node may have lost a whole vPool
             boolean isListed = sample.notRead().isEmpty()
                     && sample.faults().isEmpty()
-                    && !sample.volumes().isEmpty();
+                    && sample.volumes().stream().anyMatch(other -> key.startsWith(other.vpool() + "/"));
             return isListed ? Optional.empty() : Optional.of("the volumes could not be listed");
         }
         VolumeState state = volume.get().state();

@@ -36,6 +36,14 @@ class FlushProofTest {
         assertThat(FlushProof.isUploading(ON_M1, sample)).isEqualTo(uploading);
     }
 
+    @ParameterizedTest
+    @CsvSource({"vp1, true", "vp2, false"})
+    void onlyAListingOfItsOwnVPoolShowsThatAVolumeWasDeleted(String listed, boolean isDeleted) {
+        VolumeSample sample = Flush.sample(Map.of(at("m1"), read(seen(volume(listed, "b", "m1", VolumeState.FLUSHED)))));
+
+        assertThat(FlushProof.doubt(ON_M1, sample).isEmpty()).isEqualTo(isDeleted);
+    }
+
     @Test
     void aSilentNodeProvesNothing() {
         assertThat(FlushProof.doubt(ON_M1, Flush.sample(Map.of(at("m1"), unreachable()))))
