@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import java.time.OffsetDateTime;
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.Script;
 import java.nio.charset.StandardCharsets;
@@ -18,15 +19,16 @@ final class ScriptTexts {
         this.atOnce = atOnce;
     }
 
-    /** Commits the text unless it is stored, and returns its digest. */
-    synchronized String keep(Script script) {
+    /** Commits the text unless it is stored, and returns its digest. The time of use keeps it until its command is. */
+    synchronized String keep(Script script, OffsetDateTime now) {
         String text = script.listing();
         String sha256 = Sha256.of(text);
         try {
             atOnce.executeWithoutResult(status -> {
-                if (!isStored(sha256)) {
-                    jdbc.sql("insert into script_text (sha256, bytes, text) values (?, ?, ?)")
-                            .params(sha256, text.getBytes(StandardCharsets.UTF_8).length, text)
+                // once an hour is enough, and spares a write for each command
+                if (!isUsedSince(sha256, now.minusHours(1)) && !markUsed(sha256, now)) {
+                    jdbc.sql("insert into script_text (sha256, bytes, text, used_at) values (?, ?, ?, ?)")
+                            .params(sha256, text.getBytes(StandardCharsets.UTF_8).length, text, now)
                             .update();
                 }
             });
@@ -36,11 +38,13 @@ final class ScriptTexts {
         return sha256;
     }
 
-    private boolean isStored(String sha256) {
-        return jdbc.sql("select sha256 from script_text where sha256 = ?")
-                .param(sha256)
-                .query(String.class)
-                .optional()
-                .isPresent();
+    private boolean isUsedSince(String sha256, OffsetDateTime since) {
+        String sql = "select count(*) from script_text where sha256 = ? and used_at > ?";
+        return jdbc.sql(sql).params(sha256, since).query(Long.class).single() > 0;
+    }
+
+    private boolean markUsed(String sha256, OffsetDateTime now) {
+        String sql = "update script_text set used_at = ? where sha256 = ?";
+        return jdbc.sql(sql).params(now, sha256).update() > 0;
     }
 }

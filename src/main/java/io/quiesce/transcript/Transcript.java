@@ -137,7 +137,7 @@ public final class Transcript {
     OptionalLong recordSending(
             Origin origin, Target target, Command command, @Nullable String stopPrefix, BooleanSupplier maySend) {
         String script =
-                command.script().map(call -> scripts.keep(call.script())).orElse(null);
+                command.script().map(call -> scripts.keep(call.script(), now())).orElse(null);
         OptionalLong line = atOnce.execute(status -> {
             if (!maySend.getAsBoolean()) {
                 return OptionalLong.empty();

@@ -82,6 +82,10 @@ final class OldRuns {
                 where later.cluster = machine.cluster and later.node = machine.node
                   and later.approved_at > machine.approved_at))""";
 
+    /** A text is stored before its command, so one that was used lately stays. */
+    private static final String UNUSED_SCRIPTS =
+            "used_at < ? and not exists (select 1 from command c where c.script_sha256 = script_text.sha256)";
+
     /** The batch size. The next scheduled pass removes more runs. */
     private static final int AT_ONCE = 500;
 
@@ -161,12 +165,13 @@ final class OldRuns {
         return removed;
     }
 
-    /** Removes the routine runs that later ones have replaced. */
+    /** Removes the routine runs that later ones have replaced, and the scripts that no stored run has sent. */
     void removeSurplus() {
         List<String> surplus = readOnly.surplus(ROUTINE_KEPT);
         if (!surplus.isEmpty()) {
             remove(surplus, neededRuns());
         }
+        delete("script_text", UNUSED_SCRIPTS, Instant.now(clock).minus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC));
     }
 
     private Set<String> neededRuns() {

@@ -1,5 +1,8 @@
 package io.quiesce.runs.control;
 
+import io.quiesce.command.Script;
+import io.quiesce.command.ScriptCall;
+import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -116,6 +119,31 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
             }
         }
         return tables;
+    }
+
+    @Test
+    void theTextOfAScriptGoesWithItsLastCommandUnlessItWasJustUsed() {
+        Script unused = sent("unused");
+        Script referred = sent("referred");
+        Script aboutToRun = sent("about-to-run");
+        execute("update script_text set used_at = ?", NOW.minus(Duration.ofDays(40)).atOffset(ZoneOffset.UTC));
+        sent("about-to-run");
+        execute("update command set script_sha256 = null where script_sha256 in (?, ?)", unused.sha256(), aboutToRun.sha256());
+
+        old.removeSurplus();
+
+        assertThat(jdbc().sql("select sha256 from script_text").query(String.class).list())
+                .contains(referred.sha256(), aboutToRun.sha256())
+                .doesNotContain(unused.sha256());
+    }
+
+    private Script sent(String word) {
+        String name = "scripts/" + word + ".sh";
+        Script script = new Script(name, "", List.of("sh"), Map.of(name, "true"));
+        transcript()
+                .runner(new ScriptedCommandRunner().when(name).prints(""), new Origin("of-scripts", "work", "Task_Ask", "olga"), () -> true)
+                .run(new Target("scripts", "n1"), Command.read(word, name, Duration.ofSeconds(5)).withScript(new ScriptCall(script, Map.of())));
+        return script;
     }
 
     @Test
