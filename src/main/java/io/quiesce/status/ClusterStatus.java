@@ -83,12 +83,16 @@ public final class ClusterStatus {
     }
 
     /**
-     * Asks for a status run that begins after this call. Requests share a run while it has not begun. Call this outside
-     * a transaction, for a cluster of the inventory.
+     * Asks for a status run that begins after this call. Requests share a run while it has not begun. Call this for a
+     * cluster of the inventory. On PostgreSQL, a request at the same instant makes the caller's transaction fail.
      *
      * @param person a login, or a name of {@link io.quiesce.basics.Starter}
      */
     public void request(String cluster, String person) {
+        String waits = "select count(*) from status_request where cluster = ?";
+        if (jdbc.sql(waits).param(cluster).query(Long.class).single() > 0) {
+            return;
+        }
         try {
             jdbc.sql("insert into status_request (cluster, person) values (?, ?)")
                     .params(cluster, person)

@@ -1,5 +1,22 @@
 package io.quiesce.story;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Schedule;
+import io.quiesce.inventory.Timing;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.schedule.Scheduler;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.status.StatusRuns;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.util.ReflectionTestUtils;
 import static io.quiesce.plan.ClusterState.Service.DEGRADED;
 import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
 import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
@@ -41,6 +58,9 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
     @Autowired
     private RuntimeService runtime;
+
+    @Autowired
+    private AutowireCapableBeanFactory beans;
 
     StatusStoriesIT() {
         super(ScriptedHosts::new);
@@ -134,6 +154,75 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
         ClusterState state = status.latest("hosts").orElseThrow();
         assertThat(state.service()).isEqualTo(UNKNOWN);
         assertThat(state.problems().get(0).sentence()).contains("deleted");
+    }
+
+    @Test
+    void whatAKilledEngineWasStartingIsStartedOnceByTheOthers() {
+        StoryRun run = start(SHUTDOWN);
+        StatusRuns killed = ofAnotherEngine(StatusRuns.class);
+        ReflectionTestUtils.setField(killed, "starts", killedAt(ReadOnlyStarts.class, "runtime", ObjectProvider.class));
+        long before = statusRunsSoFar();
+
+        // keeps this engine's own timer out
+        synchronized (statusRuns) {
+            run.asks("Task_ApprovePlan").answer("reject");
+            run.endsAt("End_PlanWasRejected");
+            status.request("hosts", "operator");
+            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(Killed.class);
+            assertThat(statusRunsSoFar()).isEqualTo(before);
+
+            Stream.generate(() -> ofAnotherEngine(StatusRuns.class)).limit(2).toList().parallelStream().forEach(StatusRuns::startWhatIsDue);
+        }
+
+        assertThat(readOnlyRuns.of(after(run).runId()).orElseThrow().lease().person()).isEqualTo("operator");
+        assertThat(statusRunsSoFar()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void aScheduledStateThatAKilledEngineHasClaimedIsTakenOnceByTheOthers() {
+        Scheduler killed = withDailyState();
+        ReflectionTestUtils.setField(killed, "status", killedAt(ClusterStatus.class, "jdbc", JdbcClient.class));
+        long before = statusRunsSoFar();
+        try {
+            assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(Killed.class);
+
+            List.of(withDailyState(), withDailyState()).parallelStream().forEach(Scheduler::startWhatIsDue);
+            settle();
+            withDailyState().startWhatIsDue();
+            settle();
+
+            assertThat(statusRunsSoFar()).isEqualTo(before + 1);
+        } finally {
+            jdbc.sql("delete from schedule").update();
+        }
+    }
+
+    private Scheduler withDailyState() {
+        Cluster its = beans.getBean(Inventory.class).require("hosts");
+        Schedule daily = new Schedule(Optional.of(new Timing.Every(Duration.ofDays(1))), List.of());
+        Cluster scheduled = new Cluster(its.name(), its.stack(), its.nodes(), its.vpools(), its.applications(), its.facts(), daily);
+        Scheduler scheduler = ofAnotherEngine(Scheduler.class);
+        ReflectionTestUtils.setField(scheduler, "inventory", new Inventory(List.of(scheduled)));
+        return scheduler;
+    }
+
+    /** Returns a second instance of a bean. It has the same database, and no timer. */
+    private <T> T ofAnotherEngine(Class<T> bean) {
+        return bean.cast(beans.autowire(bean, AutowireCapableBeanFactory.AUTOWIRE_CONSTRUCTOR, false));
+    }
+
+    /** Returns a second instance of a bean, which dies when it uses this field. */
+    private <T> T killedAt(Class<T> bean, String field, Class<?> type) {
+        T instance = ofAnotherEngine(bean);
+        ReflectionTestUtils.setField(instance, field, Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
+            throw new Killed();
+        }));
+        return instance;
+    }
+
+    /** The product catches no error, so only what was committed before it remains. */
+    private static final class Killed extends Error {
+        private static final long serialVersionUID = 1L;
     }
 
     @Test
