@@ -40,6 +40,9 @@ public @interface Described {
     /** The step's inputs, in addition to those of its {@link #parts}. */
     Input[] inputs() default {};
 
+    /** Whether only the call of the step's phase gives its inputs: all are {@link Input#variable} and {@link Input#ofCall}. */
+    boolean inputsOfCall() default false;
+
     /** The variables that the step may set, including those for forms, in addition to those of its {@link #parts}. */
     Sets[] sets() default {};
 

@@ -63,6 +63,9 @@ public record StepDescription(
             add(part.inputs(), part.sets(), inputs, sets);
         }
         add(described.inputs(), described.sets(), inputs, sets);
+        if (described.inputsOfCall()) {
+            inputs.replaceAll(StepInput::givenByCall);
+        }
         if (described.raisesStepFailed() && Step.class.isAssignableFrom(type)) {
             sets.put("failure", FAILURE);
         }

@@ -57,6 +57,10 @@ public record StepInput(
                 input.ofCall());
     }
 
+    StepInput givenByCall() {
+        return new StepInput(name, label, text, kind, group, required, true, pattern, message, defaultValue, choices, true);
+    }
+
     /** Whether the value may be an expression, which the engine evaluates when it reaches the task. */
     public boolean mayBeExpression() {
         return kind.mayBeExpression();

@@ -1,5 +1,7 @@
 package io.quiesce.steps.check;
 
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.InputHelp;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.CheckOrder;
@@ -10,14 +12,59 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and parses the inputs of a check. Pure. */
+@Described.Part(
+        inputs = {
+            @Described.Input(
+                    name = "nodes",
+                    label = "Nodes",
+                    group = "Where",
+                    text = InputHelp.NODES,
+                    kind = InputKind.NODES,
+                    required = true),
+            @Described.Input(
+                    name = "ask",
+                    label = "Which of them are asked?",
+                    group = "Where",
+                    text = "every: each node gives a result. first: the first node that answers speaks for all.",
+                    kind = InputKind.CHOICE,
+                    choices = {"every", "first"},
+                    defaultValue = "every"),
+            @Described.Input(
+                    name = "command",
+                    label = "Command",
+                    group = "What",
+                    text = "A script or a monitoring plugin. It exits 0 for OK, 1 for a warning or 2 for "
+            + "critical, and prints a sentence. " + InputHelp.COMMAND,
+                    kind = InputKind.TEXT,
+                    required = true,
+                    pattern = CommandInputs.COMMAND,
+                    message = CommandInputs.ONE_LINE),
+            @Described.Input(
+                    name = "within",
+                    label = "Timeout",
+                    group = "What",
+                    text = "How long a gate is retried. One try may take PT2M at most.",
+                    kind = InputKind.DURATION,
+                    defaultValue = "PT1M"),
+            @Described.Input(
+                    name = "unknown",
+                    label = "An unknown result",
+                    group = "Outcome",
+                    text = "blocks: like critical. warns: like a warning.",
+                    kind = InputKind.CHOICE,
+                    choices = {"blocks", "warns"},
+                    defaultValue = "blocks"),
+            @Described.Input(
+                    name = "worst",
+                    label = "Counts at worst as",
+                    group = "Outcome",
+                    text = "Choose warning or note for what the run is meant to repair.",
+                    kind = InputKind.CHOICE,
+                    choices = {"critical", "warning", "note"},
+                    defaultValue = "critical")
+        })
 final class CheckInputs {
 
-    static final String ASK = "every: each node gives a result. first: the first node that answers speaks for all.";
-    static final String COMMAND = "A script or a monitoring plugin. It exits 0 for OK, 1 for a warning or 2 for "
-            + "critical, and prints a sentence. " + InputHelp.COMMAND;
-    static final String WITHIN = "How long a gate is retried. One try may take PT2M at most.";
-    static final String UNKNOWN = "blocks: like critical. warns: like a warning.";
-    static final String WORST = "Choose warning or note for what the run is meant to repair.";
 
     private CheckInputs() {}
 

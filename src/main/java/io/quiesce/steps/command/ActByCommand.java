@@ -20,6 +20,7 @@ import org.springframework.stereotype.Component;
         internal = true,
         text = "Runs the command that the call of its phase names.",
         check = CommandInputs.OfAct.class,
+        inputsOfCall = true,
         inputs = {
             @Described.Input(
                     name = "nodes",
@@ -27,9 +28,7 @@ import org.springframework.stereotype.Component;
                     group = "Where",
                     text = "Where the command runs. " + InputHelp.NODES,
                     kind = InputKind.NODES,
-                    variable = true,
-                    required = true,
-                    ofCall = true),
+                    required = true),
             @Described.Input(
                     name = "atOnce",
                     label = "On how many nodes at a time",
@@ -37,11 +36,9 @@ import org.springframework.stereotype.Component;
                     text = "all: on all of them together. 1: on one after the other. 2 or more: on so many at a time."
                             + " any: on the first that answers. A script passes to the next node by exit code 69.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     pattern = CommandPace.PATTERN,
                     message = CommandPace.MISMATCH,
-                    defaultValue = CommandPace.ALL,
-                    ofCall = true),
+                    defaultValue = CommandPace.ALL),
             @Described.Input(
                     name = "command",
                     label = "Command",
@@ -50,11 +47,9 @@ import org.springframework.stereotype.Component;
                             + " {{each}} is the node that runs it. Write no quotes around a value."
                             + " A person may have it sent again where it failed, so make it safe to repeat.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     required = true,
                     pattern = CommandInputs.COMMAND,
-                    message = CommandInputs.ONE_LINE,
-                    ofCall = true),
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "acts",
                     label = "Does it change something?",
@@ -63,9 +58,7 @@ import org.springframework.stereotype.Component;
                             "You must choose. no: a read-only command, which is killed at its timeout. yes: a change, which needs the"
                                     + " approval, starts once on each node, and keeps running after its timeout.",
                     kind = InputKind.CHOICE,
-                    variable = true,
-                    choices = {"no", "yes"},
-                    ofCall = true),
+                    choices = {"no", "yes"}),
             @Described.Input(
                     name = "within",
                     label = "Timeout",
@@ -73,58 +66,46 @@ import org.springframework.stereotype.Component;
                     text =
                             "How long the command may take. The maximum is PT10M for a read-only command, P7D for a change.",
                     kind = InputKind.DURATION,
-                    variable = true,
-                    defaultValue = "PT10M",
-                    ofCall = true),
+                    defaultValue = "PT10M"),
             @Described.Input(
                     name = "exitCodes",
                     label = "Exit codes that are as expected",
                     group = "Outcome",
                     text = "Numbers separated by commas.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     pattern = CommandInputs.EXIT_CODES,
                     message = "is not a list of exit codes such as 0, 3",
-                    defaultValue = "0",
-                    ofCall = true),
+                    defaultValue = "0"),
             @Described.Input(
                     name = "onFailure",
                     label = "If it ends otherwise",
                     group = "Outcome",
                     text = "ask: a person decides how to go on. note: the run says so and goes on.",
                     kind = InputKind.CHOICE,
-                    variable = true,
                     choices = {ActByCommand.ASK, "note"},
-                    defaultValue = ActByCommand.ASK,
-                    ofCall = true),
+                    defaultValue = ActByCommand.ASK),
             @Described.Input(
                     name = "before",
                     label = "Check before each node",
                     group = "Pace",
                     text = "Must exit 0 before the command is sent to a node. {{each}} is that node.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     pattern = CommandInputs.COMMAND,
-                    message = CommandInputs.ONE_LINE,
-                    ofCall = true),
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "after",
                     label = "Check after each node",
                     group = "Pace",
                     text = "Must exit 0 before the next node may follow. It is polled until the timeout.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     pattern = CommandInputs.COMMAND,
-                    message = CommandInputs.ONE_LINE,
-                    ofCall = true),
+                    message = CommandInputs.ONE_LINE),
             @Described.Input(
                     name = "askOn",
                     label = "Where the checks run",
                     group = "Pace",
                     text = "The first of these nodes that answers. Empty: the node itself.",
-                    kind = InputKind.NODES,
-                    variable = true,
-                    ofCall = true),
+                    kind = InputKind.NODES),
             @Described.Input(
                     name = "answer",
                     label = "What is the answer?",
@@ -132,11 +113,9 @@ import org.springframework.stereotype.Component;
                     text = "text: all that it prints. lines: each line is a value. code: the exit code. "
                             + "/name/of/field: a field of the JSON document that it prints; a list has several values.",
                     kind = InputKind.TEXT,
-                    variable = true,
                     pattern = AnswerForm.PATTERN,
                     message = "is neither text, lines, code nor the way to a field such as /a/b",
-                    defaultValue = AnswerForm.TEXT,
-                    ofCall = true),
+                    defaultValue = AnswerForm.TEXT),
             @Described.Input(
                     name = "keepAs",
                     label = "Keep the answer as",
@@ -144,9 +123,7 @@ import org.springframework.stereotype.Component;
                     text =
                             "A name for it, if it is needed. Gateways read it as ${name}, and later commands as {{name}}. Several "
                                     + "nodes have to give the same answer. It is empty if the command fails.",
-                    kind = InputKind.NAME,
-                    variable = true,
-                    ofCall = true)
+                    kind = InputKind.NAME)
         },
         sets = @Described.Sets(name = GivenByCall.ANSWER, text = "the answer, if the call keeps it"),
         destructive = true)
