@@ -56,6 +56,10 @@ public final class ReadOnlyRuns {
         return of(runId).isPresent();
     }
 
+    public boolean is(String runId, ReadOnlyRun.Kind kind) {
+        return of(runId).filter(run -> run.kind() == kind).isPresent();
+    }
+
     public Optional<ReadOnlyRun> of(String runId) {
         return of(List.of(runId)).stream().findFirst();
     }

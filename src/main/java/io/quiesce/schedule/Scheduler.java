@@ -126,7 +126,10 @@ public final class Scheduler {
 
     /** The requests for a cluster's state share one run, so they cannot pile up. */
     private Entry state(Cluster cluster, Timing timing) {
-        return new Entry(new Subject(cluster.name(), cluster.stack().statusRunbook(), ""), timing, claim -> ifClaimed(claim, () -> status.request(cluster.name(), Starter.SCHEDULE)));
+        return new Entry(
+                new Subject(cluster.name(), cluster.stack().statusRunbook(), ""),
+                timing,
+                claim -> ifClaimed(claim, () -> status.request(cluster.name(), Starter.SCHEDULE)));
     }
 
     private Entry readiness(Cluster cluster, PlanOnly entry) {

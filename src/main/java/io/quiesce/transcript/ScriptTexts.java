@@ -1,9 +1,9 @@
 package io.quiesce.transcript;
 
-import java.time.OffsetDateTime;
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.Script;
 import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionTemplate;

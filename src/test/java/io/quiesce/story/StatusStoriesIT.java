@@ -1,45 +1,45 @@
 package io.quiesce.story;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Schedule;
-import io.quiesce.inventory.Timing;
-import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.schedule.Scheduler;
-import io.quiesce.status.ClusterStatus;
-import io.quiesce.status.StatusRuns;
-import java.lang.reflect.Proxy;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.util.ReflectionTestUtils;
 import static io.quiesce.plan.ClusterState.Service.DEGRADED;
 import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
 import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
 import static io.quiesce.plan.ClusterState.Service.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.command.NodePresence;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.Timing;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Remedy;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.scenario.Desk;
+import io.quiesce.schedule.Scheduler;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.status.StatusRuns;
 import io.quiesce.transcript.SeenNodes;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** When the state of a cluster is taken, and what it says of plain hosts. */
 class StatusStoriesIT extends StatusStory<ScriptedHosts> {
@@ -171,10 +171,12 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
             assertThatThrownBy(killed::startWhatIsDue).isInstanceOf(Killed.class);
             assertThat(statusRunsSoFar()).isEqualTo(before);
 
-            Stream.generate(() -> ofAnotherEngine(StatusRuns.class)).limit(2).toList().parallelStream().forEach(StatusRuns::startWhatIsDue);
+            Stream.generate(() -> ofAnotherEngine(StatusRuns.class)).limit(2).toList().parallelStream()
+                    .forEach(StatusRuns::startWhatIsDue);
         }
 
-        assertThat(readOnlyRuns.of(after(run).runId()).orElseThrow().lease().person()).isEqualTo("operator");
+        assertThat(readOnlyRuns.of(after(run).runId()).orElseThrow().lease().person())
+                .isEqualTo("operator");
         assertThat(statusRunsSoFar()).isEqualTo(before + 1);
     }
 
@@ -200,7 +202,8 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     private Scheduler withDailyState() {
         Cluster its = beans.getBean(Inventory.class).require("hosts");
         Schedule daily = new Schedule(Optional.of(new Timing.Every(Duration.ofDays(1))), List.of());
-        Cluster scheduled = new Cluster(its.name(), its.stack(), its.nodes(), its.vpools(), its.applications(), its.facts(), daily);
+        Cluster scheduled =
+                new Cluster(its.name(), its.stack(), its.nodes(), its.vpools(), its.applications(), its.facts(), daily);
         Scheduler scheduler = ofAnotherEngine(Scheduler.class);
         ReflectionTestUtils.setField(scheduler, "inventory", new Inventory(List.of(scheduled)));
         return scheduler;
@@ -214,9 +217,12 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     /** Returns a second instance of a bean, which dies when it uses this field. */
     private <T> T killedAt(Class<T> bean, String field, Class<?> type) {
         T instance = ofAnotherEngine(bean);
-        ReflectionTestUtils.setField(instance, field, Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
-            throw new Killed();
-        }));
+        ReflectionTestUtils.setField(
+                instance,
+                field,
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, values) -> {
+                    throw new Killed();
+                }));
         return instance;
     }
 

@@ -58,7 +58,8 @@ public record StepInput(
     }
 
     StepInput givenByCall() {
-        return new StepInput(name, label, text, kind, group, required, true, pattern, message, defaultValue, choices, true);
+        return new StepInput(
+                name, label, text, kind, group, required, true, pattern, message, defaultValue, choices, true);
     }
 
     /** Whether the value may be an expression, which the engine evaluates when it reaches the task. */

@@ -112,9 +112,7 @@ public final class ReadOnlyEnds {
      */
     public void reachedAnEnd(DelegateExecution process) {
         String runId = process.getProcessInstanceId();
-        if (runs.of(runId)
-                .filter(run -> run.kind() == ReadOnlyRun.Kind.PLAN_ONLY)
-                .isEmpty()) {
+        if (!runs.is(runId, ReadOnlyRun.Kind.PLAN_ONLY)) {
             return;
         }
         List<Finding> findings = plans.of(runId).map(StoredPlan::findings).orElse(List.of());
@@ -144,10 +142,7 @@ public final class ReadOnlyEnds {
 
     /** Records the end of a run, and tells the listeners. Does nothing unless the run is read-only. */
     public void ended(String runId, boolean reachedAnEnd) {
-        if (!reachedAnEnd
-                && runs.of(runId)
-                        .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
-                        .isPresent()) {
+        if (!reachedAnEnd && runs.is(runId, ReadOnlyRun.Kind.STATUS)) {
             keepUnknown(runId, "The status run was aborted or deleted.");
         }
         if (runs.keepEnd(runId)) {

@@ -171,7 +171,10 @@ final class OldRuns {
         if (!surplus.isEmpty()) {
             remove(surplus, neededRuns());
         }
-        delete("script_text", UNUSED_SCRIPTS, Instant.now(clock).minus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC));
+        delete(
+                "script_text",
+                UNUSED_SCRIPTS,
+                Instant.now(clock).minus(Duration.ofDays(1)).atOffset(ZoneOffset.UTC));
     }
 
     private Set<String> neededRuns() {

@@ -1,8 +1,8 @@
 package io.quiesce.steps.check;
 
 import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.InputHelp;
+import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.CheckOrder;
 import io.quiesce.plan.FindingSeverity;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
                     label = "Command",
                     group = "What",
                     text = "A script or a monitoring plugin. It exits 0 for OK, 1 for a warning or 2 for "
-            + "critical, and prints a sentence. " + InputHelp.COMMAND,
+                            + "critical, and prints a sentence. " + InputHelp.COMMAND,
                     kind = InputKind.TEXT,
                     required = true,
                     pattern = CommandInputs.COMMAND,
@@ -64,7 +64,6 @@ import org.jspecify.annotations.Nullable;
                     defaultValue = "critical")
         })
 final class CheckInputs {
-
 
     private CheckInputs() {}
 

@@ -63,9 +63,7 @@ final class DrawnCheck implements RepeatedChecks {
         String name = act.map(DrawnAct::name).orElse(context.step());
         Supplier<RecordedCheck> check = () -> runner.run(context, id, name, CheckInputs.read(context));
 
-        if (readOnly.of(runId)
-                .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
-                .isPresent()) {
+        if (readOnly.is(runId, ReadOnlyRun.Kind.STATUS)) {
             results.keep(runId, orUnknown(context, id, name, check).asState());
             return Outcome.done();
         }

@@ -6,6 +6,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.hosts.CheckOutput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -49,7 +50,7 @@ record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
         List<Target> askedOn = order.pace().askedOn();
         Map<Target, CommandResult> results = askedOn.isEmpty()
                 ? Map.of(about, ask.apply(about))
-                : scripts.firstAnswer(line, askedOn, ask, CommandChecks::isAnswer);
+                : scripts.firstAnswer(line, askedOn, ask, CheckOutput::isAnswer);
         List<String> silences = new ArrayList<>();
         for (Map.Entry<Target, CommandResult> one : results.entrySet()) {
             if (one.getValue() instanceof Exited exited && exited.isAnswer()) {
@@ -60,9 +61,5 @@ record CommandChecks(CommandOrder order, RunScripts scripts, FanOut fanOut) {
         }
         String why = "nobody could say whether '%s' holds (%s)".formatted(line, String.join("; ", silences));
         return Optional.of(new FailedCheck(why, true));
-    }
-
-    private static boolean isAnswer(CommandResult result) {
-        return result instanceof Exited exited && exited.isAnswer();
     }
 }

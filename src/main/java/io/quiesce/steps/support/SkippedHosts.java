@@ -47,10 +47,7 @@ public final class SkippedHosts implements DecisionRule {
 
     /** Returns the names of the hosts that later steps leave out. In a status run, these are the absent ones. */
     public Set<String> of(String runId) {
-        if (readOnlyRuns
-                .of(runId)
-                .filter(run -> run.kind() == ReadOnlyRun.Kind.STATUS)
-                .isPresent()) {
+        if (readOnlyRuns.is(runId, ReadOnlyRun.Kind.STATUS)) {
             return Set.copyOf(values.kept(runId, ABSENT));
         }
         Set<String> skipped = decisions.skipped(runId, STEPS);

@@ -39,7 +39,8 @@ class FlushProofTest {
     @ParameterizedTest
     @CsvSource({"vp1, true", "vp2, false"})
     void onlyAListingOfItsOwnVPoolShowsThatAVolumeWasDeleted(String listed, boolean isDeleted) {
-        VolumeSample sample = Flush.sample(Map.of(at("m1"), read(seen(volume(listed, "b", "m1", VolumeState.FLUSHED)))));
+        VolumeSample sample =
+                Flush.sample(Map.of(at("m1"), read(seen(volume(listed, "b", "m1", VolumeState.FLUSHED)))));
 
         assertThat(FlushProof.doubt(ON_M1, sample).isEmpty()).isEqualTo(isDeleted);
     }

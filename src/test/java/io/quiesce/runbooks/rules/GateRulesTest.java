@@ -83,7 +83,11 @@ class GateRulesTest {
                 .extracting(Violation::rule)
                 .contains(Rule.FORCE_NOT_CONFIRMED);
         String retry = "sourceRef=\"Gateway_AfterFailure\" targetRef=\"%s\"";
-        assertThat(Shipped.broken(Shipped.swapped(files, "run-check.bpmn", retry.formatted("Gateway_CheckAgainJoin"), retry.formatted("End_Done"))))
+        assertThat(Shipped.broken(Shipped.swapped(
+                        files,
+                        "run-check.bpmn",
+                        retry.formatted("Gateway_CheckAgainJoin"),
+                        retry.formatted("End_Done"))))
                 .extracting(Violation::rule)
                 .contains(Rule.FORCE_NOT_CONFIRMED);
     }

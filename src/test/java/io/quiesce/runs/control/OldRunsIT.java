@@ -1,13 +1,12 @@
 package io.quiesce.runs.control;
 
-import io.quiesce.command.Script;
-import io.quiesce.command.ScriptCall;
-import java.time.ZoneOffset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.InEngine;
 import io.quiesce.command.Command;
+import io.quiesce.command.Script;
+import io.quiesce.command.ScriptCall;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.lease.Lease;
@@ -19,6 +18,7 @@ import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunMemos;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -126,13 +126,20 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         Script unused = sent("unused");
         Script referred = sent("referred");
         Script aboutToRun = sent("about-to-run");
-        execute("update script_text set used_at = ?", NOW.minus(Duration.ofDays(40)).atOffset(ZoneOffset.UTC));
+        execute(
+                "update script_text set used_at = ?",
+                NOW.minus(Duration.ofDays(40)).atOffset(ZoneOffset.UTC));
         sent("about-to-run");
-        execute("update command set script_sha256 = null where script_sha256 in (?, ?)", unused.sha256(), aboutToRun.sha256());
+        execute(
+                "update command set script_sha256 = null where script_sha256 in (?, ?)",
+                unused.sha256(),
+                aboutToRun.sha256());
 
         old.removeSurplus();
 
-        assertThat(jdbc().sql("select sha256 from script_text").query(String.class).list())
+        assertThat(jdbc().sql("select sha256 from script_text")
+                        .query(String.class)
+                        .list())
                 .contains(referred.sha256(), aboutToRun.sha256())
                 .doesNotContain(unused.sha256());
     }
@@ -141,8 +148,13 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         String name = "scripts/" + word + ".sh";
         Script script = new Script(name, "", List.of("sh"), Map.of(name, "true"));
         transcript()
-                .runner(new ScriptedCommandRunner().when(name).prints(""), new Origin("of-scripts", "work", "Task_Ask", "olga"), () -> true)
-                .run(new Target("scripts", "n1"), Command.read(word, name, Duration.ofSeconds(5)).withScript(new ScriptCall(script, Map.of())));
+                .runner(
+                        new ScriptedCommandRunner().when(name).prints(""),
+                        new Origin("of-scripts", "work", "Task_Ask", "olga"),
+                        () -> true)
+                .run(
+                        new Target("scripts", "n1"),
+                        Command.read(word, name, Duration.ofSeconds(5)).withScript(new ScriptCall(script, Map.of())));
         return script;
     }
 
