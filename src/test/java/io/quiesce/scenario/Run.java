@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.awaitility.core.ConditionFactory;
 
 /** A run as people see it over REST. */
 public final class Run {
@@ -21,8 +22,11 @@ public final class Run {
     /** Only a broken run takes this long, even on a busy machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-    /** Each poll is several requests with a login. Faster polling would take CPU from the lab and the engine. */
+    /** Each poll is a request with a login. Faster polling would take CPU from the lab and the engine. */
     private static final Duration LOOK_EVERY = Duration.ofMillis(250);
+
+    /** After this many polls, a wait polls half as often. */
+    private static final int QUICK_POLLS = 8;
 
     /** Only one poll in this many also asks whether the wait has become pointless. */
     private static final int POLLS_PER_CHECK = 4;
@@ -103,8 +107,7 @@ public final class Run {
     /** Waits for a task; fails at once if the run ends or stops with an incident instead. */
     public String awaitTask(String key) {
         AtomicInteger polls = new AtomicInteger();
-        return await().atMost(PATIENCE)
-                .pollInterval(LOOK_EVERY)
+        return polling()
                 .until(
                         () -> {
                             for (JsonNode task : openTasks()) {
@@ -118,6 +121,12 @@ public final class Run {
                             return "";
                         },
                         found -> !found.isEmpty());
+    }
+
+    private static ConditionFactory polling() {
+        return await().atMost(PATIENCE)
+                .pollDelay(LOOK_EVERY)
+                .pollInterval((polls, previous) -> LOOK_EVERY.multipliedBy(polls < QUICK_POLLS ? 1 : 2));
     }
 
     private void assertMayStillAsk(String key) {
@@ -163,7 +172,7 @@ public final class Run {
     public String end() {
         AtomicInteger polls = new AtomicInteger();
         AtomicLong lastWithoutTask = new AtomicLong(System.nanoTime());
-        await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
+        polling().until(() -> {
             boolean ended = ended();
             if (!ended && polls.incrementAndGet() % POLLS_PER_CHECK != 0) {
                 return false;
@@ -249,7 +258,7 @@ public final class Run {
      * token at the same moment.
      */
     public void delete() {
-        await().atMost(PATIENCE).pollInterval(LOOK_EVERY).until(() -> {
+        polling().until(() -> {
             Desk.Answer answer =
                     new Desk(port, "admin").delete("/engine-rest/process-instance/" + id + "?skipCustomListeners=true");
             if (answer.status() != 204) {
