@@ -18,6 +18,7 @@ sys.dont_write_bytecode = sys.pycache_prefix is None
 from seed_files import write  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+PYTHON = os.path.realpath(sys.executable)
 
 # The machine's own programs, unchanged.
 OWN = (
@@ -72,12 +73,12 @@ def real_program(program):
 def python_paths(cluster_dir):
     # One cache for all clusters of a lab: compiling the stand-ins is most of what their first call costs.
     cache = sys.pycache_prefix or os.path.join(os.path.dirname(cluster_dir), ".pycache")
-    return os.path.realpath(sys.executable), cache, os.path.join(HERE, "standins")
+    return PYTHON, cache, os.path.join(HERE, "standins")
 
 
 def launcher(cluster_dir):
     python, cache, standins = python_paths(cluster_dir)
-    return "%s -SEs -X pycache_prefix=%s %s" % (quote(python), quote(cache), quote(os.path.join(standins, "launch.py")))
+    return "%s -SEs -X pycache_prefix=%s %s" % (quote(python), quote(cache), quote(os.path.join(standins, "start.py")))
 
 
 def stand_in_script(cluster_dir, name):
@@ -97,13 +98,57 @@ def under_its_name(name, real):
 MAY_START_OTHERS = ("awk", "find", "gawk", "mawk", "sed", "sort", "tar", "gzip", "zcat")
 
 
+# Shell functions that start no program. Starting Python costs ten times as much as the shell.
+HAS_FAULT = """\
+has_fault() {
+  while read -r lab_line || [ -n "$lab_line" ]; do case $lab_line in *"$1"*) return 0 ;; esac; done 2>/dev/null < "$LAB_NODE_DIR/faults.json"
+  return 1
+}
+"""
+# is_plain: whether a path below the node's directory needs no stand-in. Neither it nor a folder above it is a link.
+MAPPING_SCRIPT = "#!/bin/sh\n" + HAS_FAULT + """\
+stand_in() { exec %(launch)s %(name)s "$@"; }
+is_plain() {
+  case $1 in *..*|*//*|*/./*|*/.|*/) return 1 ;; esac
+  lab_part=$1
+  while [ "$lab_part" != "$LAB_NODE_DIR" ]; do [ ! -L "$lab_part" ] || return 1; lab_part=${lab_part%%/*}; done
+  ! has_fault odd-output
+}
+case $PWD in "$LAB_NODE_DIR"*) ;; *) stand_in "$@" ;; esac
+%(shortcut)sfor argument; do
+  case $argument in
+    "$LAB_NODE_DIR"/home/*) is_plain "$argument" || stand_in "$@" ;;
+    /*|*=/*|-*/*|*..*) stand_in "$@" ;;
+  esac
+done
+%(at_once)s"""
+# Most calls of a mapped program are `cat` of one file that paths.py would neither redirect nor write anew.
+CAT_SHORTCUT = """\
+file=$LAB_NODE_DIR/root$1
+is_as_stored() {
+  case $1 in
+    "$LAB_NODE_DIR"*|*[!A-Za-z0-9_./-]*|/etc/mtab) false ;;
+    /etc/openvstorage_id) ! has_fault wrong-identity ;;
+    /proc/sys/kernel/random/boot_id) [ -f "$file" ] && [ "$file" -nt "$LAB_NODE_DIR/power.json" ] ;;
+    /etc/*|/opt/*|/sys/*|/proc/1/*) true ;;
+    *) false ;;
+  esac
+}
+if [ $# = 1 ] && is_as_stored "$1" && is_plain "$file"; then
+  if [ -f "$file" ] && [ -r "$file" ]; then
+    set -- "$file"
+    %s
+  fi
+  if [ ! -e "$file" ] && [ -d "${file%%/*}" ] && [ -x "${file%%/*}" ]; then echo "cat: $1: No such file or directory" >&2; exit 1; fi
+fi
+"""
+
+
 def mapping_script(launch, name, real):
     """Returns a script that runs the real program directly, or through the stand-in if a path may leave the node."""
     at_once = 'exec %s "$@"\n' % quote(real) if name in MAY_START_OTHERS else under_its_name(name, real)
-    return (
-        '#!/bin/sh\ncase $PWD in "$LAB_NODE_DIR"*) ;; *) exec %s %s "$@" ;; esac\n'
-        'for argument; do\n  case $argument in /*|*=/*|-*/*|*..*) exec %s %s "$@" ;; esac\ndone\n%s'
-    ) % (launch, name, launch, name, at_once)
+    shortcut = CAT_SHORTCUT % at_once.strip() if name == "cat" else ""
+    return MAPPING_SCRIPT % {"launch": launch, "name": name, "shortcut": shortcut, "at_once": at_once}
 
 
 # An emptied environment would bring back the machine's own PATH.
@@ -122,7 +167,7 @@ done
 exec %s "$@"
 """
 # The machine's clock is read, never set.
-DATE_SCRIPT = """#!/bin/sh
+DATE_SCRIPT = "#!/bin/sh\n" + HAS_FAULT + """\
 before=
 for argument; do
   case $before in -d|--date|-r) before=$argument; continue ;; esac
@@ -134,14 +179,14 @@ for argument; do
   before=$argument
 done
 case $* in */*) exec %s date "$@" ;; esac
-if /bin/grep -q clock-skew "$LAB_NODE_DIR/faults.json" 2>/dev/null; then exec %s date "$@"; fi
+if has_fault clock-skew; then exec %s date "$@"; fi
 exec %s "$@"
 """
 REFUSING_SCRIPT = '#!/bin/sh\necho "$(/usr/bin/basename "$0"): refused: this is a pretended node, and this program would touch the machine that pretends it" >&2\nexit 1\n'
 # Sets $name to the host's name. It starts no program.
-HOST_NAME = """#!/bin/sh
+HOST_NAME = "#!/bin/sh\n" + HAS_FAULT + """\
 name=$LAB_NODE
-while read -r line || [ -n "$line" ]; do case $line in *full-domain-name*) name=$LAB_NODE.lab.example ;; esac; done 2>/dev/null < "$LAB_NODE_DIR/faults.json"
+if has_fault full-domain-name; then name=$LAB_NODE.lab.example; fi
 """
 UNAME_SCRIPT = HOST_NAME + """\
 case $1 in

@@ -2,7 +2,6 @@
 
 Field notes: mount-df-missing, mount-findmnt-unmounted, mount-mountpoint-unmounted and mount-touch-full-ext4 (df's table).
 """
-import collections
 import errno
 import os
 import sys
@@ -15,11 +14,17 @@ from mounts import KIB, is_stale, table, vpool_of, vpools_here, wait_if_hung
 
 BLOCK_SIZES = {"1": 1, "K": KIB, "1K": KIB, "M": KIB * KIB, "1M": KIB * KIB}
 
-Mount = collections.namedtuple("Mount", "source kind options mount_point kib used_kib")
+
+class Mount(tuple):
+    """A row of mounts.table(). Not a namedtuple, whose import would add a third to each call."""
+
+    source = property(lambda row: row[0])
+    kind = property(lambda row: row[1])
+    mount_point = property(lambda row: row[3])
 
 
 def _mounts():
-    return [Mount(*row) for row in table()]
+    return [Mount(row) for row in table()]
 
 
 def _node_path(argument):

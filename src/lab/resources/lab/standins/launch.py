@@ -1,4 +1,4 @@
-"""Starts the stand-in that a program's name stands for: run(program, arguments), or launch.py <program> <arguments>."""
+"""Starts the stand-in that a program's name stands for."""
 import _signal
 import os
 import sys
@@ -66,8 +66,3 @@ def run(program, arguments):
         code = 141
     sys.stderr.flush()
     os._exit(code or 0)
-
-
-if __name__ == "__main__":
-    sys.path[0] = os.path.dirname(os.path.abspath(__file__))
-    run(sys.argv[1], sys.argv[2:])

@@ -92,11 +92,12 @@ def config(words):
         for key in sorted(keys):
             if not wanted or key == wanted or key.startswith(wanted + "/"):
                 print(key)
+    elif isinstance(keys.get(wanted), str):
+        print(keys[wanted])
     elif wanted in keys:
         import json
 
-        found = keys[wanted]
-        print(found if isinstance(found, str) else json.dumps(found, indent=4, sort_keys=True))
+        print(json.dumps(keys[wanted], indent=4, sort_keys=True))
     return 0
 
 

@@ -69,7 +69,7 @@ def _is_on_a_vpool_here(resolved):
 
 
 def _redirected(plain):
-    """Returns the path on the machine. A fault or a mount may redirect it."""
+    """Returns the path on the machine. A fault or a mount may redirect it. CAT_SHORTCUT in seed.py must skip such paths."""
     if plain == "/":
         return node_state.ROOT
     if plain == "/etc/openvstorage_id" and node_state.fault("wrong-identity") is not None:

@@ -8,7 +8,7 @@ import sys
 import node_state
 from exits import fail
 
-LAUNCHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "launch.py")
+LAUNCHER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "start.py")
 SIGNALS = {"HUP": 1, "INT": 2, "QUIT": 3, "KILL": 9, "USR1": 10, "USR2": 12, "PIPE": 13, "ALRM": 14, "TERM": 15, "CONT": 18, "STOP": 19, "TSTP": 20}
 
 

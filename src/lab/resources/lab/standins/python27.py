@@ -21,6 +21,7 @@ FRAMEWORK = os.path.join(os.path.dirname(MODULES), "dalmodules")
 FRAMEWORK_HOME = "/opt/OpenvStorage"
 OURS = os.path.dirname(MODULES)
 STANDINS = os.path.join(OURS, "standins")
+LIBRARY = os.path.dirname(os.__file__)
 
 
 class Unicode(str):
@@ -43,7 +44,7 @@ def as_unicode(value):
 def mapped_file(path):
     if isinstance(path, (str, os.PathLike)):
         path = os.fspath(path)
-        if isinstance(path, str) and not paths.is_inside(path, sys.base_prefix) and not paths.is_inside(path, OURS):
+        if isinstance(path, str) and not paths.is_inside(path, LIBRARY) and not paths.is_inside(path, OURS):
             try:
                 real = paths.locate(path)
             except paths.Outside:

@@ -243,10 +243,9 @@ class Volumes:
 
 
 def new_uuid():
-    # The module costs more than most calls of a stand-in, and few make something new.
-    import uuid
-
-    return str(uuid.uuid4())
+    """Returns a random UUID. Importing the module uuid would cost more than most calls of a stand-in."""
+    digits = os.urandom(15).hex()
+    return "%s-%s-4%s-a%s-%s" % (digits[:8], digits[8:12], digits[12:15], digits[15:18], digits[18:])
 
 
 def fresh(identity, vpool, devicename, owner, size):

@@ -51,7 +51,7 @@ final class LabPrograms {
         } catch (IOException e) {
             throw new LabFailure("cannot write the lab's programs to " + directory, e);
         }
-        return new LabPrograms(directory, findPython());
+        return new LabPrograms(directory, LabPython.find());
     }
 
     private static Set<Path> copyFolder(String folder, Path directory) throws IOException {
@@ -94,26 +94,6 @@ final class LabPrograms {
                 }
             }
         }
-    }
-
-    /** Finds the real interpreter behind {@code python3}. A wrapper in PATH may not work in a node's environment. */
-    private static Path findPython() {
-        try {
-            Process asking = new ProcessBuilder(
-                            "python3", "-c", "import sys; print(sys.executable if sys.version_info >= (3, 9) else '')")
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            String answer = new String(asking.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (asking.waitFor() == 0 && !answer.isEmpty()) {
-                return Path.of(answer).toAbsolutePath();
-            }
-        } catch (IOException missing) {
-            throw new LabFailure("the lab's programs need Python 3.9 or later: there is no python3 in PATH; install it"
-                    + " (Debian: apt install python3), or set quiesce.inventory to use real clusters");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        throw new LabFailure("the lab's programs need Python 3.9 or later: the python3 in PATH is older or broken");
     }
 
     Path python() {

@@ -3,7 +3,6 @@ era B the calls of 6.0. Texts that the notes only infer come from the stand-ins'
 import json as _json
 import os as _os
 import time as _time
-import uuid as _uuid
 
 import inferred as _inferred
 import node_state as _node
@@ -203,7 +202,7 @@ class LocalStorageRouterClient:
                 raise RuntimeError("got fault response snapshotCreate")
             if known["snapshots"] and not known["snapshots"][-1]["inBackend"]:
                 raise PreviousSnapshotNotOnBackendException("Last snapshot not on backend, can't create a new one" + _inferred.PREVIOUS_SNAPSHOT_BLANKS)
-            name = snapshot_id or _time.strftime("%a %b %Y %H:%M:%S ", _time.gmtime(looked.now)) + str(_uuid.uuid4())
+            name = snapshot_id or _time.strftime("%a %b %Y %H:%M:%S ", _time.gmtime(looked.now)) + _volumes.new_uuid()
             if looked.snapshot(volume, name) is not None or len(metadata) > 4096:
                 raise RuntimeError("got fault response snapshotCreate")
             looked.make_snapshot(volume, name, metadata)

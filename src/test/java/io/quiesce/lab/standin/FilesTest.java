@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file programs see the node's own tree, and nothing else of the machine. */
 @ExtendWith(WhenTheLabChanges.class)
@@ -87,6 +91,48 @@ class FilesTest {
         assertThat(lab.on("ovs-m1", "python2.7 -c 'print(open(\"../../ovs-m2/power.json\").read())'")
                         .code())
                 .isEqualTo(1);
+    }
+
+    /** With {@code --}, cat always goes through the stand-in. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"wrong-identity\": {}}", "{\"odd-output\": {\"program\": \"cat\"}}"})
+    void catOfOneFileAnswersAsTheStandInDoes(String faults) {
+        lab.faults("ovs-m1", faults);
+
+        for (String path : List.of(
+                "/etc/openvstorage_id",
+                "/proc/1/comm",
+                "/etc/mtab",
+                "/etc/nosuch",
+                "/etc/host*",
+                "/etc/hostname/x",
+                "/opt/OpenvStorage")) {
+            assertThat(lab.on("ovs-m1", "cat " + path)).as(path).isEqualTo(lab.on("ovs-m1", "cat -- " + path));
+        }
+    }
+
+    @Test
+    void hasANewBootIdAfterEachBoot() {
+        String read = "cat /proc/sys/kernel/random/boot_id";
+        String before = lab.output("ovs-m1", read);
+        assertThat(lab.output("ovs-m1", read)).hasSize(37).isEqualTo(before);
+
+        lab.power("ovs-m1", "{\"power\": \"on\", \"bootedAt\": 1}");
+
+        assertThat(lab.output("ovs-m1", read)).hasSize(37).isNotEqualTo(before);
+    }
+
+    @Test
+    void followsNoLinkOutOfTheNode(@TempDir Path outside) throws IOException {
+        Path file = Files.writeString(outside.resolve("file"), "outside");
+        Files.createSymbolicLink(lab.node("ovs-m1").resolve("root/etc/file"), file);
+        Files.createSymbolicLink(lab.node("ovs-m1").resolve("root/etc/folder"), outside);
+        Files.createSymbolicLink(lab.node("ovs-m1").resolve("home/folder"), outside);
+
+        for (String line : List.of("cat /etc/file", "cat /etc/folder/file", "rm $HOME/folder/file")) {
+            assertThat(lab.on("ovs-m1", line).err()).as(line).contains("outside of the pretended node");
+        }
+        assertThat(file).exists();
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.lab.LabPython;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,6 +26,8 @@ final class PretendedCluster {
 
     /** Slow enough that delays of a busy machine do not matter, yet a wait for a reconfiguration ends soon. */
     private static final double SLOW = 10;
+
+    private static final Path PYTHON = LabPython.find();
 
     private final Path directory;
     private final double pace;
@@ -100,7 +103,7 @@ final class PretendedCluster {
         Path compiled = Path.of("target/pycache").toAbsolutePath();
         return Stream.concat(
                         Stream.of(
-                                "python3",
+                                PYTHON.toString(),
                                 "-SEs",
                                 "-X",
                                 "pycache_prefix=" + compiled,
