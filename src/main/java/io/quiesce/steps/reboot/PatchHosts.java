@@ -65,10 +65,10 @@ final class PatchHosts implements Step {
 
     @Override
     public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
         if (!RebootOption.PATCH.isOn(context.lease().settings())) {
             return Outcome.done();
         }
-        plans.of(context.runId()); // throws unless the plan is approved
         List<Target> unpatched = nodes.of(context).stream()
                 .filter(target -> !recordOf(context, target).patched())
                 .toList();

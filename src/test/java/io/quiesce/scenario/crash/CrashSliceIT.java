@@ -77,6 +77,23 @@ class CrashSliceIT {
         }
     }
 
+    @Tag("crash")
+    @Test
+    void anEngineThatIsKilledAtThePatchAndAtTheRebootDoesEachOnce() {
+        Set<String> changing = Set.of(
+                "hosts-reboot-host/reboot-nodes/Task_PatchHosts", "hosts-reboot-host/reboot-nodes/Task_RebootHosts");
+        Plan plan = new Plan("ANSWERED", 0, changing, changing, false, 0, Store.H2, 0);
+
+        try (CrashScenario voyage = new CrashScenario(directory, List.of(SharedStepJourneys.REBOOT), plan)) {
+            Result result = voyage.go();
+
+            assertThat(result.faults()).isEmpty();
+            assertThat(result.killed()).containsAll(changing);
+            assertThat(result.effects()).containsKeys("db-1: reboot requested db-1", "db-1: kernel installed 6.1.0-29-amd64");
+            assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
+        }
+    }
+
     /** Proves that the check can fail. After the kill, a machine that ignores requests looks as if never asked. */
     @Tag("crash")
     @Test

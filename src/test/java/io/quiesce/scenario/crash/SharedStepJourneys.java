@@ -20,6 +20,7 @@ final class SharedStepJourneys {
 
     private static final Map<String, Object> WHOLE = Map.of("drainLimit", "PT2S");
     private static final Map<String, Object> OSD_HOST = Map.of("node", "ce-4", "drainLimit", "PT2S");
+    private static final Map<String, Object> PATCHING = Map.of("node", "db-1", "patch", true);
 
     private static final Map<String, List<Answer>> PATIENT =
             Map.of("Task_ApprovePlan", one("approve"), "Task_DecideLongWait", one("wait"));
@@ -55,12 +56,17 @@ final class SharedStepJourneys {
                             done("hosts-shutdown", WHOLE, "End_HostsAreOff", mend("db-1", "service-will-not-stop")),
                             aborted("hosts-restart", WHOLE, "End_RestartAborted"),
                             abandoned("hosts-restart", WHOLE, "End_RestartAbandoned", "db-2", "bmc-dead"),
-                            done("hosts-restart", WHOLE, "End_HostsAreBack", mend("db-2", "bmc-dead")))));
+                            done("hosts-restart", WHOLE, "End_HostsAreBack", mend("db-2", "bmc-dead")),
+                            aborted("hosts-reboot-host", PATCHING, "End_RebootAborted"),
+                            abandoned("hosts-reboot-host", PATCHING, "End_RebootAbandoned", "db-1", "patch-fails"),
+                            done("hosts-reboot-host", PATCHING, "End_HostIsBack", mend("db-1", "patch-fails")))));
 
     /** The ordinary shutdown of both clusters. */
     static final List<Route> SHUTDOWNS = List.of(
             new Route(CEPH, List.of(done("ceph-shutdown", Map.of(), "End_ClusterIsOff", NOTHING))),
             new Route(HOSTS, List.of(done("hosts-shutdown", Map.of(), "End_HostsAreOff", NOTHING))));
+
+    static final Route REBOOT = new Route(HOSTS, List.of(done("hosts-reboot-host", PATCHING, "End_HostIsBack", NOTHING)));
 
     private SharedStepJourneys() {}
 
