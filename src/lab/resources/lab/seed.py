@@ -189,12 +189,14 @@ name=$LAB_NODE
 if has_fault full-domain-name; then name=$LAB_NODE.lab.example; fi
 """
 UNAME_SCRIPT = HOST_NAME + """\
+release=%s
+if [ -f "$LAB_NODE_DIR/root/boot/release" ]; then read -r release < "$LAB_NODE_DIR/root/boot/release"; fi
 case $1 in
   ""|-s) echo Linux ;;
   -n) echo "$name" ;;
-  -r) echo %s ;;
+  -r) echo "$release" ;;
   -m|-p|-i) echo x86_64 ;;
-  -a) echo "Linux $name %s %s x86_64 x86_64 x86_64 GNU/Linux" ;;
+  -a) echo "Linux $name $release %s x86_64 x86_64 x86_64 GNU/Linux" ;;
   *) echo Linux ;;
 esac
 """
@@ -209,7 +211,7 @@ def shell_scripts(launch, release, version):
         "hostname": HOST_NAME + 'case $1 in -f|--fqdn|"") echo "$name" ;; -s) echo "$LAB_NODE" ;; -I|-i) echo 127.0.0.1 ;; *) echo "hostname: you must be root to change the host name" >&2; exit 1 ;; esac\n',
         "whoami": "#!/bin/sh\necho root\n",
         "id": '#!/bin/sh\ncase $* in -u|-g) echo 0 ;; -un|-gn|"-u -n"|"-n -u") echo root ;; *) echo "uid=0(root) gid=0(root) groups=0(root)" ;; esac\n',
-        "uname": UNAME_SCRIPT % (release, release, version),
+        "uname": UNAME_SCRIPT % (release, version),
         "sync": "#!/bin/sh\nexit 0\n",
         "runlevel": "#!/bin/sh\necho N 2\n",
     }

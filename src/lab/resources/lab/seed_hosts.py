@@ -7,7 +7,7 @@ import postgresql
 from seed_files import fresh_root, write
 
 KERNEL = ("6.1.0-28-amd64", "#1 SMP PREEMPT_DYNAMIC Debian 6.1.119-1 (2024-11-22)")
-PRETENDED = "df findmnt mountpoint ps pgrep pidof kill ss netstat service shutdown sudo systemctl journalctl python3".split()
+PRETENDED = "df findmnt mountpoint ps pgrep pidof kill ss netstat service shutdown reboot apt-get sudo systemctl journalctl python3".split()
 
 
 def pretended_names(node):
@@ -16,7 +16,8 @@ def pretended_names(node):
 
 def make_tree(node_dir, node, definition, more=()):
     """Creates a host's file tree, with the stack's own directories from `more`."""
-    root = fresh_root(node_dir, node, ("var/lib", "var/tmp", *more))
+    root = fresh_root(node_dir, node, ("boot", "var/lib", "var/tmp", *more))
+    write(root + "/boot/release", KERNEL[0] + "\n")
     write(root + "/etc/machine-id", node["machineId"].ljust(32, "0") + "\n")
     write(root + "/etc/os-release", 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nNAME="Debian GNU/Linux"\nVERSION_ID="12"\nID=debian\n')
 

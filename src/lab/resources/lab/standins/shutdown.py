@@ -1,7 +1,8 @@
-"""shutdown -h|-P now|+minutes, and -c: the node goes down after a tail; no exit code proves anything (field notes 5.2).
+"""shutdown -h|-P|-r now|+minutes, -c, and reboot: the node goes down after a tail; no exit code proves anything (field notes 5.2).
 
 power.json gets goingDownAt; the lab cuts the node's connections, closes its port and switches it off then. stopsAt stays in
 the file: a node whose services stopped before its power went was shut down, any other lost its power.
+With reboots in the file, the lab boots the node again.
 """
 import os
 import sys
@@ -15,12 +16,16 @@ POWER_FILE = os.path.join(node_state.NODE_DIR, "power.json")
 
 
 def main(program, arguments):
+    if program == "reboot":
+        return fail("reboot: %s: not pretended here\n" % arguments[0]) if arguments else schedule(0, True)
     when = "now" if not node_state.is_systemd() else "+1"
-    cancel = False
+    cancel = reboots = False
     for argument in arguments:
         if argument in ("-c", "--cancel"):
             cancel = True
-        elif argument in ("-r", "--reboot", "-k", "--show"):
+        elif argument in ("-r", "--reboot"):
+            reboots = True
+        elif argument in ("-k", "--show"):
             return fail("shutdown: %s: not pretended here\n" % argument)
         elif argument.startswith("-"):
             continue
@@ -35,7 +40,7 @@ def main(program, arguments):
         minutes = int(when.lstrip("+"))
     else:
         return fail("shutdown: time expected\nTry `shutdown --help' for more information.\n")
-    return schedule(minutes)
+    return schedule(minutes, reboots)
 
 
 def cancel_scheduled():
@@ -46,12 +51,13 @@ def cancel_scheduled():
         power["goingDownAt"] = None
         power.pop("startsAt", None)
         power.pop("stopsAt", None)
+        power.pop("reboots", None)
         node_state.write_json(POWER_FILE, power)
         node_state.effect("shutdown cancelled", node_state.NODE)
     return 0
 
 
-def schedule(minutes):
+def schedule(minutes, reboots):
     if node_state.fault("ignores-shutdown") is not None:
         node_state.effect("shutdown ignored", node_state.NODE)
         return 0
@@ -64,12 +70,13 @@ def schedule(minutes):
         tail = float(slow.get("seconds", 120)) if slow is not None else power.get("tailSeconds", 4)
         power["goingDownAt"] = starts + node_state.imposed(tail)
         power["stopsAt"] = starts
+        power["reboots"] = reboots
         if minutes:
             power["startsAt"] = starts
         else:
             power.pop("startsAt", None)
         # Once the power says so, the node goes dark by itself, and this program with it.
-        node_state.effect("shutdown requested", node_state.NODE)
+        node_state.effect("reboot requested" if reboots else "shutdown requested", node_state.NODE)
         node_state.write_json(POWER_FILE, power)
     announce_or_wait(minutes, starts)
     return 0

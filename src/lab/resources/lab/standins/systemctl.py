@@ -1,4 +1,4 @@
-"""systemctl, version 252: status, is-active, is-enabled, show, the lists, start, stop, restart, reset-failed, enable, disable.
+"""systemctl, version 252: status, is-active, is-enabled, show, the lists, start, stop, restart, reset-failed, enable, disable, reboot.
 
 Copies the recorded outputs sysd-*: exit codes 0, 3 and 4, `is-active` with several units, `show -p`, the head of `status`.
 Without --all, a pattern misses inactive units (recorded on hosts of Ceph). Even with it, it misses one that no target wants.
@@ -226,11 +226,15 @@ def main(program, arguments):
         return change_settings(action, [bare(unit) for unit in units] if named else list(services.declared()), options)
     if action in ("start", "stop", "restart"):
         return act(action, units, not options.has("--no-block"))
+    if action == "reboot":
+        import shutdown
+
+        return shutdown.schedule(0, True)
     queries = {
         "is-active": lambda: is_active(units, options.has("--quiet", "-q")),
         "is-enabled": lambda: is_enabled(units, options.has("--quiet", "-q")),
         "is-failed": lambda: is_failed(units),
-        "is-system-running": lambda: print("running"),
+        "is-system-running": is_system_running,
         "status": lambda: status(units),
         "show": lambda: show(units, options.properties, options.has("--value")),
         "list-unit-files": lambda: list_unit_files(options.legend),
@@ -249,6 +253,17 @@ def change_settings(action, names, options):
         return fail("Too few arguments.\n")
     host_units.set_enabled(names, action == "enable")
     return act("start" if action == "enable" else "stop", names, True) if options.has("--now") else 0
+
+
+def is_system_running():
+    """The SSH server of a plain host answers before its units have started."""
+    state = "running"
+    if node_state.power().get("goingDownAt") is not None and node_state.power().get("stopsAt", 0) <= node_state.now():
+        state = "stopping"
+    elif node_state.has_plain_hosts() and any("startsAt" in entry for entry in services.declared().values()):
+        state = "starting"
+    print(state)
+    return 0 if state == "running" else 1
 
 
 def is_failed(units):

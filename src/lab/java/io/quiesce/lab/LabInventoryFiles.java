@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.lab.bmc.ControllerAccess;
 import io.quiesce.lab.state.KeyFiles;
 import io.quiesce.lab.state.LabFailure;
+import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,8 +46,11 @@ final class LabInventoryFiles {
             ObjectNode description = cluster.description();
             yaml.append("    - name: %s\n      stack: %s\n      nodes:\n".formatted(cluster.name(), cluster.stack()));
             for (LabNode node : cluster.nodes()) {
-                yaml.append(nodeEntry(node, roles(description, node), access).indent(8));
+                JsonNode described = described(description, node);
+                yaml.append(nodeEntry(node, roles(described, node), access).indent(8));
+                appendMap(yaml, "          facts", described.path("facts"));
             }
+            appendMap(yaml, "      reboot", description.path("reboot"));
             appendVpools(yaml, description.path("vpools"));
             appendApplications(yaml, description.path("applications"));
             appendSchedule(yaml, cluster);
@@ -114,13 +118,25 @@ final class LabInventoryFiles {
         return application.path(name).asText(application.path("control").asText() + " " + action);
     }
 
-    private static List<String> roles(ObjectNode description, LabNode node) {
-        List<String> roles = new ArrayList<>();
+    /** A map in JSON is valid YAML. */
+    private static void appendMap(StringBuilder yaml, String indentedKey, JsonNode map) {
+        if (!map.isEmpty()) {
+            yaml.append("%s: %s\n".formatted(indentedKey, map));
+        }
+    }
+
+    private static JsonNode described(ObjectNode description, LabNode node) {
         for (JsonNode described : description.path("nodes")) {
             if (described.path("name").asText().equals(node.name())) {
-                described.path("roles").forEach(role -> roles.add(role.asText()));
+                return described;
             }
         }
+        return StateFile.object();
+    }
+
+    private static List<String> roles(JsonNode described, LabNode node) {
+        List<String> roles = new ArrayList<>();
+        described.path("roles").forEach(role -> roles.add(role.asText()));
         return roles.isEmpty() ? List.of(node.role()) : roles;
     }
 

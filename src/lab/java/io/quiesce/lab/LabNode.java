@@ -213,7 +213,7 @@ public final class LabNode implements ControlledMachine {
                     + lab.options().scaledMillis(ThreadLocalRandom.current().nextDouble(CUT_WITHIN_MILLIS));
         }
         if (powerOffIsDue && !faults.on("hangs-in-shutdown")) {
-            switchOff(NodeProcesses::endAll);
+            switchOff(NodeProcesses::endAll, powerFile.read().path("reboots").asBoolean());
         } else {
             // sshd stops early in a shutdown, so the port closes long before the power goes off
             setSshPortOpen(System.currentTimeMillis() < cutAtMillis);
@@ -231,14 +231,18 @@ public final class LabNode implements ControlledMachine {
                 .orElse(PortMode.OPEN);
     }
 
-    /** Ends all processes of the node, including those in detached sessions, and marks the node as off. */
-    private void switchOff(Consumer<Path> ending) {
+    /** Ends all processes of the node, including those in detached sessions, and marks the node as off or booting. */
+    private void switchOff(Consumer<Path> ending, boolean reboots) {
         setSshPortOpen(false);
         ending.accept(directory);
         ObjectNode off = powerFile.read().deepCopy();
         off.put("power", "off").put("offAt", seconds());
         off.putNull("goingDownAt");
-        off.remove(List.of("bootingUntil", "bootingSince", "startsAt"));
+        off.remove(List.of("bootingUntil", "bootingSince", "startsAt", "reboots"));
+        if (reboots) {
+            // without bootingSince, the BMC shows the power as on throughout
+            off.put("bootingUntil", endOfBoot());
+        }
         powerFile.write(off);
         goingDown = false;
         shutdownAnswered = false;
@@ -247,7 +251,12 @@ public final class LabNode implements ControlledMachine {
         log.info("{} is off", fullName());
     }
 
+    private double endOfBoot() {
+        return seconds() + lab.options().scaledMillis(BOOT_MILLIS) / 1000.0;
+    }
+
     private void finishBoot() {
+        Kernels.bootNewest(directory.resolve("root"));
         ObjectNode on = powerFile.read().deepCopy();
         on.put("power", "on").put("bootedAt", seconds());
         on.putNull("goingDownAt");
@@ -280,7 +289,7 @@ public final class LabNode implements ControlledMachine {
         if (!isRunning(power) && !power.path("bootingUntil").isNumber()) {
             ObjectNode booting = power.deepCopy();
             booting.put("bootingSince", seconds());
-            booting.put("bootingUntil", seconds() + lab.options().scaledMillis(BOOT_MILLIS) / 1000.0);
+            booting.put("bootingUntil", endOfBoot());
             powerFile.write(booting);
         }
     }
@@ -289,7 +298,7 @@ public final class LabNode implements ControlledMachine {
     public synchronized void powerOff() {
         ObjectNode power = powerFile.read();
         if (isRunning(power)) {
-            switchOff(NodeProcesses::killAll);
+            switchOff(NodeProcesses::killAll, false);
         } else {
             ObjectNode off = power.deepCopy();
             off.remove(List.of("bootingUntil", "bootingSince"));

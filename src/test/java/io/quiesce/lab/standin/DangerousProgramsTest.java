@@ -89,21 +89,21 @@ class DangerousProgramsTest {
                         .startsWith(ceph.directory().toRealPath());
             }
         }
-        assertThat(ceph.on("ce-1", "systemctl poweroff; reboot").err())
-                .contains("systemctl: poweroff: refused", "reboot: refused");
+        assertThat(ceph.on("ce-1", "systemctl poweroff; halt").err())
+                .contains("systemctl: poweroff: refused", "halt: refused");
     }
 
     @Test
     void eachResolvesInsideTheNodesOwnDirectoryOnPlainHostsToo() throws IOException {
         PretendedCluster plain = PretendedCluster.hostsLab(directory.resolve("hostsLab"));
-        for (String program : ("psql pg_lsclusters runuser " + DANGEROUS).split(" ")) {
+        for (String program : ("apt-get psql pg_lsclusters runuser " + DANGEROUS).split(" ")) {
             assertThat(plain.node("db-1").resolve("bin").resolve(program).toRealPath())
                     .as(program)
                     .startsWith(plain.directory().toRealPath());
         }
-        assertThat(plain.on("db-1", "runuser -u postgres -- /bin/true; su postgres -c reboot; systemctl poweroff")
+        assertThat(plain.on("db-1", "runuser -u postgres -- /bin/true; su postgres -c halt; systemctl poweroff")
                         .err())
-                .contains("/bin/true: command not found", "reboot: refused", "systemctl: poweroff: refused");
+                .contains("/bin/true: command not found", "halt: refused", "systemctl: poweroff: refused");
     }
 
     @Test

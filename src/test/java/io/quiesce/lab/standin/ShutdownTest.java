@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The pretended shutdown records, once, when the node will go down. */
 @ExtendWith(WhenTheLabChanges.class)
@@ -22,6 +24,18 @@ class ShutdownTest {
 
     private JsonNode power(String node) throws IOException {
         return new ObjectMapper().readTree(lab.text(node + "/power.json"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reboot", "shutdown -r now", "systemctl reboot"})
+    void eachWayToRebootSchedulesOne(String line, @TempDir Path other) {
+        PretendedCluster plain = PretendedCluster.hostsLab(other);
+
+        assertThat(plain.on("db-1", line + "; " + line + "; systemctl is-system-running")
+                        .out())
+                .isEqualTo("stopping\n");
+        assertThat(plain.effects("db-1")).containsExactly("reboot requested db-1");
+        assertThat(plain.text("db-1/power.json")).contains("\"reboots\": true");
     }
 
     @Test

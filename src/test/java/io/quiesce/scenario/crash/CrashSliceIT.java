@@ -89,7 +89,8 @@ class CrashSliceIT {
 
             assertThat(result.faults()).isEmpty();
             assertThat(result.killed()).containsAll(changing);
-            assertThat(result.effects()).containsKeys("db-1: reboot requested db-1", "db-1: kernel installed 6.1.0-29-amd64");
+            assertThat(result.effects())
+                    .containsKeys("db-1: reboot requested db-1", "db-1: kernel installed 6.1.0-29-amd64");
             assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
         }
     }

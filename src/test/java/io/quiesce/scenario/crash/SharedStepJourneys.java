@@ -66,7 +66,8 @@ final class SharedStepJourneys {
             new Route(CEPH, List.of(done("ceph-shutdown", Map.of(), "End_ClusterIsOff", NOTHING))),
             new Route(HOSTS, List.of(done("hosts-shutdown", Map.of(), "End_HostsAreOff", NOTHING))));
 
-    static final Route REBOOT = new Route(HOSTS, List.of(done("hosts-reboot-host", PATCHING, "End_HostIsBack", NOTHING)));
+    static final Route REBOOT =
+            new Route(HOSTS, List.of(done("hosts-reboot-host", PATCHING, "End_HostIsBack", NOTHING)));
 
     private SharedStepJourneys() {}
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RebootIT extends ScenarioIT {
 
     private static final String RUNBOOK = "hosts-reboot-host";
-    private static final Map<String, Object> DB_1 = Map.of("cluster", "hosts-lab", "reason", "patch day", "node", "db-1");
+    private static final Map<String, Object> DB_1 =
+            Map.of("cluster", "hosts-lab", "reason", "patch day", "node", "db-1");
 
     @Override
     public String cluster() {
@@ -41,7 +42,8 @@ class RebootIT extends ScenarioIT {
                 .containsExactly("service stopped", "kernel installed", "reboot requested", "node off", "node on");
         assertThat(notes(run)).contains("db-1 has rebooted. Kernel before: 6.1.0-28-amd64, now: 6.1.0-29-amd64.");
         assertThat(byHand("db-1", "systemctl is-active ledger; ls /var/run")).isEqualTo("active\n");
-        await().atMost(Duration.ofSeconds(30)).until(() -> byHand("db-1", "ls .quiesce").isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> byHand("db-1", "ls .quiesce").isEmpty());
     }
 
     @ParameterizedTest
@@ -53,14 +55,19 @@ class RebootIT extends ScenarioIT {
 
         assertBack(run);
         assertThat(hosts.objectsOf("reboot requested")).containsExactly("db-1");
-        await().atMost(Duration.ofSeconds(30)).until(() -> byHand("db-1", "ls .quiesce").isEmpty());
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> byHand("db-1", "ls .quiesce").isEmpty());
     }
 
     @Test
     void theCommandDoesNothingInAnotherBoot() {
         String machine = byHand("db-1", "cat /etc/machine-id").strip();
 
-        assertThat(byHand("db-1", "(%s) 2>&1; echo $?".formatted(Reboot.request(machine, "an-earlier-boot").line())))
+        assertThat(byHand(
+                        "db-1",
+                        "(%s) 2>&1; echo $?"
+                                .formatted(Reboot.request(machine, "an-earlier-boot")
+                                        .line())))
                 .isEqualTo("another machine or boot\n77\n");
         assertThat(hosts.effects()).isEmpty();
     }

@@ -1,0 +1,40 @@
+"""apt-get update, upgrade and dist-upgrade. An upgrade finds a newer kernel, unless one waits for its boot already.
+
+The kernel's release lies in /boot/next-release until the lab boots the node; then it moves to /boot/release, which uname prints.
+"""
+import os
+import re
+import time
+
+import node_state
+from exits import fail
+
+RELEASE = node_state.ROOT + "/boot/release"
+NEXT_RELEASE = node_state.ROOT + "/boot/next-release"
+UPGRADE_SECONDS = 5
+
+
+def main(program, arguments):
+    words = [argument for argument in arguments if not argument.startswith("-") and "::" not in argument]
+    if words not in (["update"], ["upgrade"], ["dist-upgrade"]):
+        return fail("E: the lab knows only update, upgrade and dist-upgrade\n", 100)
+    if node_state.fault("patch-fails") is not None:
+        return fail("E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 4199999 (unattended-upgr)\n", 100)
+    print("Reading package lists...")
+    if words != ["update"]:
+        upgrade()
+    return 0
+
+
+def upgrade():
+    if os.path.exists(NEXT_RELEASE):
+        print("0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.")
+        return
+    print("1 upgraded, 1 newly installed, 0 to remove and 0 not upgraded.", flush=True)
+    time.sleep(node_state.imposed(UPGRADE_SECONDS))
+    with open(RELEASE, encoding="utf-8") as file:
+        release = re.sub(r"-(\d+)-", lambda number: "-%d-" % (int(number.group(1)) + 1), file.read().strip(), count=1)
+    node_state.write_text(NEXT_RELEASE, release + "\n")
+    node_state.write_text(node_state.ROOT + "/var/run/reboot-required", "*** System restart required ***\n")
+    node_state.effect("kernel installed", release)
+    print("Setting up linux-image-%s ..." % release)
