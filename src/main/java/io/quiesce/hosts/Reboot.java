@@ -2,6 +2,8 @@ package io.quiesce.hosts;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
@@ -20,6 +22,10 @@ public final class Reboot {
     private static final Duration PATCH_POLL = Duration.ofSeconds(30);
     private static final Duration NEEDED_DEADLINE = Duration.ofMinutes(2);
 
+    private static final int OTHER_BOOT = 77;
+    /** Exit codes above this are signals, with which the shutdown ends its own command. */
+    private static final int KILLED = 128;
+
     private Reboot() {}
 
     /**
@@ -33,11 +39,19 @@ public final class Reboot {
         String script = Identity.READ_ID
                 + Identity.READ_BOOT_ID
                 + """
-                if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit 77; fi
+                if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit %d; fi
                 shutdown -r now
                 """
-                        .formatted(CommandLine.quote(machineId), CommandLine.quote(bootId));
+                        .formatted(CommandLine.quote(machineId), CommandLine.quote(bootId), OTHER_BOOT);
         return Command.act("reboot", script, REQUEST_POLL);
+    }
+
+    /** Whether the node has refused the request. One that finds another boot came too late, as the next probe shows. */
+    public static boolean isRefusal(CommandResult result) {
+        return result instanceof Exited exited
+                && !exited.ok()
+                && exited.code() != OTHER_BOOT
+                && exited.code() <= KILLED;
     }
 
     public static Command patch(String line, Duration timeout) {

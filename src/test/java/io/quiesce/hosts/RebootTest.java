@@ -2,6 +2,8 @@ package io.quiesce.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import java.util.Optional;
@@ -48,6 +50,13 @@ class RebootTest {
         runner.when("needs-reboot").exits(code, "", "");
 
         assertThat(Reboot.isNeeded(NODE, "needs-reboot", runner).asOptional()).isEqualTo(Optional.ofNullable(needed));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true", "77, false", "127, true", "143, false"})
+    void neitherASignalNorAnotherBootIsARefusal(int code, boolean isRefusal) {
+        assertThat(Reboot.isRefusal(new Exited(code, Output.EMPTY, Output.EMPTY)))
+                .isEqualTo(isRefusal);
     }
 
     /** Otherwise a parallel branch would take the reboot for an unexpected one. */

@@ -3,6 +3,7 @@ package io.quiesce.steps.reboot;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
 /** What keeps the nodes of one round of a step from finishing. Not thread-safe. */
 final class NodeProblems {
 
+    /** These get a few more probes. A command can fail because the node is going down already. */
+    private static final Set<FailureReason> MAY_PASS = Set.of(NO_ANSWER, NOT_SENT, REBOOT_NOT_REQUESTED);
+
     private final Map<Target, String> texts = new TreeMap<>();
     private final Map<Target, FailureReason> reasons = new TreeMap<>();
 
@@ -28,13 +32,13 @@ final class NodeProblems {
         reasons.put(target, reason);
     }
 
-    /** Returns empty if no node has a problem. A node that could not be asked gets a few more tries. */
+    /** Returns empty if no node has a problem. */
     Optional<Outcome> outcome(String step, String skipping, UnaryOperator<Failure> details) {
         Set<String> silent = reasons.keySet().stream()
                 .filter(target -> reasons.get(target) == NODE_NOT_UP)
                 .map(Target::node)
                 .collect(Collectors.toSet());
-        boolean mayPass = reasons.values().stream().allMatch(reason -> reason == NO_ANSWER || reason == NOT_SENT);
+        boolean mayPass = reasons.values().stream().allMatch(MAY_PASS::contains);
         return reasons.values().stream()
                 .findFirst()
                 .map(reason -> details.apply(

@@ -6,7 +6,6 @@ import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -66,8 +65,6 @@ final class RebootHosts implements Step {
             "The run goes on without proof that these nodes have rebooted. One that has got the command may still go down.";
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
-    /** Exit codes above this are signals, with which the shutdown ends its own command. */
-    private static final int KILLED = 128;
 
     private final AnyPlan plans;
     private final RebootNodes nodes;
@@ -177,7 +174,8 @@ final class RebootHosts implements Step {
             List<Target> requested =
                     due.keySet().stream().filter(target -> !isPlanned(target)).toList();
             each(requested, target -> changes.latest(context, target, command(target)))
-                    .forEach((target, latest) -> latest.filter(change -> change.isOwn() || !isRefusal(change.result()))
+                    .forEach((target, latest) -> latest.filter(
+                                    change -> change.isOwn() || !Reboot.isRefusal(change.result()))
                             .ifPresent(change -> {
                                 due.remove(target);
                                 answered(target, change.result());
@@ -219,7 +217,7 @@ final class RebootHosts implements Step {
         }
 
         private void answered(Target target, CommandResult result) {
-            if (isRefusal(result)) {
+            if (Reboot.isRefusal(result)) {
                 problems.add(target, REBOOT_NOT_REQUESTED, "the reboot was refused, " + Reading.endingText(result));
                 return;
             }
@@ -280,9 +278,5 @@ final class RebootHosts implements Step {
         private <R> Map<Target, R> each(Collection<Target> targets, Function<Target, R> work) {
             return targets.isEmpty() ? Map.of() : context.fanOut().over(List.copyOf(targets), work);
         }
-    }
-
-    private static boolean isRefusal(CommandResult result) {
-        return result instanceof Exited exited && !exited.ok() && exited.code() <= KILLED;
     }
 }
