@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Checks that the cluster can spare the daemons of these hosts.
+# Checks that the cluster can spare the daemons of the host to be stopped.
 # uses: cephcli.py cluster.py plugin.py record.py
 # Arguments: [--only=mon|osd|standby] HOST...
 from typing import Any, List, Sequence, Set

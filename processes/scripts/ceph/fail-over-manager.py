@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Fails the active manager over, if it runs on one of these hosts.
+# Fails the active manager over, if it runs on the host to be stopped.
 # uses: cephcli.py cluster.py plugin.py
 # Arguments: HOST...
 from typing import List

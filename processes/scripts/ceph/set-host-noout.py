@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-# Records the state before, and sets noout on the OSDs of these hosts.
+# Records the state before, and sets noout on the OSDs of the host to be stopped.
 # uses: cephcli.py cluster.py plugin.py record.py
 # Arguments: HOST...
 from typing import List, Sequence
