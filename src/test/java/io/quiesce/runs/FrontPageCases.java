@@ -120,7 +120,7 @@ interface FrontPageCases extends TidyUpRuns {
         try {
             String front = get("aude", "/").body();
             assertThat(front)
-                    .contains(">Tidy up waits for an answer</span>", ">olga, for ")
+                    .contains(">“Tidy up” waits for an answer</span>", ">olga, for ")
                     .contains("href=\"/runs/" + ended + "\">ovs-lab/ovs-m1: Everything is tidy</a>")
                     .doesNotContain("Effect unknown");
 

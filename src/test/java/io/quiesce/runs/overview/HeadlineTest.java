@@ -37,13 +37,13 @@ class HeadlineTest {
                 .isEqualTo(new Headline(
                         Sign.bad,
                         "d serves no data. c is degraded. The state of b is unknown.",
-                        "a: Shutdown is at work. 2 questions wait, the first for 23 min."));
+                        "a: “Shutdown” is at work. 2 questions wait, the first for 23 min."));
     }
 
     @Test
     void isNotGreenDuringAShutdown() {
         assertThat(headline(0, 0, cluster("a").checked(OK).running("Shutdown")))
-                .isEqualTo(new Headline(Sign.work, "a: Shutdown is at work.", "No question is open."));
+                .isEqualTo(new Headline(Sign.work, "a: “Shutdown” is at work.", "No question is open."));
     }
 
     @Test
