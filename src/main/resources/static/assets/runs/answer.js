@@ -93,17 +93,25 @@ function besideButton({ button, others, heldBy }) {
   ].filter(Boolean);
 }
 
-function showEffects({ cluster: { state, leads }, kept }) {
+// Advice such as "Switch them on" must not read as an order to do by hand what the runbook does in the right order.
+function remedyOf({ remedy, advice }, button) {
+  const isOffered = remedy && button && remedy.runbook === button.runbook && (remedy.node ?? '') === button.node;
+  return isOffered
+    ? [`Use \u201c${button.label}\u201d above. `, element('span', { class: 'q-small', text: advice })]
+    : [advice].filter(Boolean);
+}
+
+function showEffects({ cluster: { state, leads, button }, kept }) {
   const problems = leads ? state.problems : [];
   show(byId('effects-section'), problems.length > 0);
   setText(byId('effect-count'),
     `${counted(problems.length, 'finding', 'findings')}. ${kept ? '' : 'The cluster lock is released.'}`);
-  const cell = (label, text) => element('td', { 'data-label': label, text });
-  const row = ({ status, sentence, nodes, since, advice }) => element('tr', {},
+  const cell = (label, ...content) => element('td', { 'data-label': label }, ...content);
+  const row = ({ status, sentence, nodes, since, remedy, advice }) => element('tr', {},
     element('th', { scope: 'row' }, statusSign(status.toLowerCase(), true), sentence.replace(/\.$/, '')),
     cell('Where', nodes.length > 0 ? listed(nodes, MAX_NAMED_NODES, ', ') : 'whole cluster'),
-    cell('Seen since', shortTime(since)), cell('Remedy', advice));
-  fillIfChanged(byId('effects'), [problems, state?.passed], () => (problems.length === 0 ? [] : [
+    cell('Seen since', shortTime(since)), cell('Remedy', ...remedyOf({ remedy, advice }, button)));
+  fillIfChanged(byId('effects'), [problems, state?.passed, button], () => (problems.length === 0 ? [] : [
     ...problems.map(row),
     state.passed.length > 0 && element('tr', {},
       element('td', { colspan: 4, class: 'q-quiet' }, statusSign('ok', true), state.passed.join(' '))),

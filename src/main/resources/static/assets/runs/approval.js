@@ -57,7 +57,9 @@ export class Approval {
     if (!button || !this.mayRestart()) {
       return [lead(button ? `Ask an operator: ${button.label}.` : 'Fix what blocks the plan, then check again.')];
     }
+    const isOff = this.live.nodes.some(node => node.name === button.node && node.presence === 'DOWN');
     return [
+      ...(isOff ? [line(`First make sure that nobody is working on ${button.node}.`)] : []),
       element('button', { type: 'button', class: 'ask-remedy', text: `${button.label}\u2026`,
         onclick: () => this.rejectAndStart(button) }),
       element('p', { class: 'ask-hint', text: 'Rejects this plan first. Afterwards, start this runbook again.' }),

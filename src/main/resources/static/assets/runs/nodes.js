@@ -26,6 +26,10 @@ export function namesByPresence(nodes) {
 function distinctLines(worstFirst, presence) {
   const parts = worstFirst.flatMap(({ status, text }) =>
     text.split('; ').map(part => ({ status: status === worstFirst[0].status ? status : 'OK', text: part })));
+  // The node was switched on after the check, so nothing that the check says about it holds.
+  if (presence === 'on' && parts.some(({ text }) => text === 'off')) {
+    return [];
+  }
   return parts.filter(({ text }, index) => text !== presence && parts.findIndex(part => part.text === text) === index);
 }
 

@@ -58,14 +58,19 @@ function whyBlocked(view, live) {
     more > 0 && `${counted(more, 'more check blocks', 'more checks block')} the plan.`];
 }
 
-function powerSentence({ plan, nodes }) {
+function powerSentence({ plan, nodes, run }) {
   const { powersOff = [], powersOn = [] } = plan ?? {};
-  const staying = powersOff.length === 0 ? [] : nodes
-    .filter(node => node.presence === 'UP' && !powersOff.includes(node.name)).map(node => node.name);
+  const untouched = nodes.filter(node => node.presence === 'UP' && !powersOff.includes(node.name)).map(node => node.name);
+  const alreadyOn = powersOn.filter(name => untouched.includes(name));
+  const toPowerOn = powersOn.filter(name => !untouched.includes(name));
+  const staying = powersOff.length === 0 ? [] : untouched.filter(name => !powersOn.includes(name));
+  const powers = run.state === 'planned' ? 'Would power' : 'Powers';
+  const named = names => listed(names, MAX_NAMED_NODES);
   return [
-    powersOff.length > 0 && `Powers off ${listed(powersOff, MAX_NAMED_NODES)}.`,
-    powersOn.length > 0 && `Powers on ${listed(powersOn, MAX_NAMED_NODES)}.`,
-    staying.length > 0 && `${listed(staying, MAX_NAMED_NODES)} ${staying.length === 1 ? 'stays' : 'stay'} on.`,
+    powersOff.length > 0 && `${powers} off ${named(powersOff)}.`,
+    toPowerOn.length > 0 && `${powers} on ${named(toPowerOn)}.`,
+    alreadyOn.length > 0 && `${named(alreadyOn)} ${alreadyOn.length === 1 ? 'is' : 'are'} already on.`,
+    staying.length > 0 && `${named(staying)} ${staying.length === 1 ? 'stays' : 'stay'} on.`,
   ].filter(Boolean).join(' ');
 }
 

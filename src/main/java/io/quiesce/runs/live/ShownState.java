@@ -3,6 +3,7 @@ package io.quiesce.runs.live;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.ClusterState;
+import io.quiesce.plan.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a cluster as the page of a run shows it. Pure.
@@ -31,14 +33,23 @@ public record ShownState(
      * @param nodes empty if it concerns the whole cluster
      * @param since when a check first found it
      * @param advice what to do about it, or what the remedy will do; may be empty
+     * @param remedy the runbook that repairs it; null unless the check names the same for all these nodes
      */
-    public record Problem(CheckStatus status, String sentence, List<String> nodes, Instant since, String advice) {
+    public record Problem(
+            CheckStatus status,
+            String sentence,
+            List<String> nodes,
+            Instant since,
+            String advice,
+            @Nullable Remedy remedy) {
 
         private Problem joinedWith(Problem other) {
             List<String> all = Stream.concat(nodes.stream(), other.nodes.stream())
                     .distinct()
                     .toList();
-            return new Problem(status, sentence, all, since.isBefore(other.since) ? since : other.since, advice);
+            Remedy common = Objects.equals(remedy, other.remedy) ? remedy : null;
+            return new Problem(
+                    status, sentence, all, since.isBefore(other.since) ? since : other.since, advice, common);
         }
     }
 
@@ -63,7 +74,8 @@ public record ShownState(
                     StateWords.sentence(result),
                     nodesOf(result, state.cluster()),
                     state.since(result),
-                    Objects.requireNonNullElse(result.advice(), ""));
+                    Objects.requireNonNullElse(result.advice(), ""),
+                    result.remedy());
             problems.merge(List.of(result.name(), result.status(), result.sentence()), problem, Problem::joinedWith);
         }
         return List.copyOf(problems.values());

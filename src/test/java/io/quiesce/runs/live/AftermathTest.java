@@ -146,4 +146,11 @@ class AftermathTest {
                 .extracting(ShownState.Problem::nodes)
                 .containsExactly(List.of("ce-1", "ce-2"), List.of("ce-4"));
     }
+
+    @Test
+    void aProblemNamesTheRemedyOfItsCheck() {
+        assertThat(ShownState.of(state(1, off("ce-4"))).problems())
+                .extracting(problem -> problem.remedy().node())
+                .containsExactly("ce-4");
+    }
 }

@@ -82,6 +82,53 @@ class PageScriptsIT {
                         "On: m1. Off: m3, e2. Unknown: m2. Not seen yet: e1."));
     }
 
+    @Test
+    void aPlanPowersOnOnlyTheNodesThatAreOff() {
+        assertThat(
+                        run(
+                                """
+                        const { planFacts } = await import('/assets/runs/plan.js');
+                        const nodes = [{ name: 'm1', presence: 'DOWN' }, { name: 'b1', presence: 'UP' }];
+                        const said = (state, plan) => planFacts({ findings: [], steps: [] }, { run: { state }, plan, nodes })[0].textContent;
+                        return [said('running', { powersOn: ['b1', 'm1'] }), said('planned', { powersOff: ['b1'], powersOn: ['b1'] })];
+                        """))
+                .isEqualTo(List.of("Powers on m1. b1 is already on.", "Would power off b1. Would power on b1."));
+    }
+
+    @Test
+    void aNodeThatIsOnAgainDropsWhatACheckSaidWhileItWasOff() {
+        assertThat(
+                        run(
+                                """
+                        const { nodeCells } = await import('/assets/runs/nodes.js');
+                        const state = { nodes: { m1: [{ status: 'WARNING', text: 'off' }, { status: 'WARNING', text: 'osd.0 down' }] } };
+                        return ['UP', 'DOWN'].map(presence =>
+                          nodeCells([{ name: 'm1', presence, at: '2026-12-19T02:00:00Z' }], state).querySelector('.q-beside').textContent);
+                        """))
+                .isEqualTo(List.of("", "osd.0 down"));
+    }
+
+    @Test
+    void aFindingPointsToTheButtonOnlyIfThatIsItsRemedy() {
+        assertThat(
+                        run(
+                                """
+                        document.body.innerHTML = ['run', 'word', 'state', 'todo', 'span', 'answer', 'why', 'cautions', 'next', 'others',
+                          'effects-section', 'effect-count', 'effects', 'nodes-section', 'node-count', 'nodes']
+                          .map(id => `<div id="${id}"></div>`).join('');
+                        document.getElementById('cautions').textContent = 'Loading';
+                        const { showAnswer } = await import('/assets/runs/answer.js');
+                        const at = '2026-12-19T02:00:00Z';
+                        const problems = [{ runbook: 'start', node: 'm1' }, { runbook: 'start', node: 'm2' }, null].map(remedy =>
+                          ({ status: 'WARNING', sentence: 'It is off.', nodes: [], since: at, advice: 'Switch it on.', remedy }));
+                        const cluster = { state: { problems, passed: [], nodes: {} }, leads: true, cautions: [], others: [],
+                          button: { label: 'Start m1', runbook: 'start', node: 'm1' } };
+                        showAnswer({ answer: { word: '', headline: '', todo: '' }, cluster, nodes: [], run: { started: at }, tasks: [] }, {});
+                        return [...document.querySelectorAll('#cautions, [data-label=Remedy]')].map(each => each.textContent);
+                        """))
+                .isEqualTo(List.of("", "Use “Start m1” above. Switch it on.", "Switch it on.", "Switch it on."));
+    }
+
     /** A run of two processes, the second of which a step of the first has called. */
     private static final String RUN =
             """
