@@ -2,7 +2,9 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.steps.hosts.BmcCode;
 import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +66,13 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         run.endsAt("End_ClusterIsOff");
         assertThat(run.ending()).contains("1 node", "2 steps");
         assertThat(hosts.off()).containsExactly("ce-1", "ce-2", "ce-3");
+    }
+
+    @Test
+    void thePlanOfAShutdownNamesASilentBmc() {
+        hosts.fault("ce-4", Fault.BMC_DEAD);
+
+        start(SHUTDOWN).findings().assertHas(BmcCode.SILENT_BEFORE_SHUTDOWN);
     }
 
     @Test
@@ -140,8 +149,9 @@ class CephStoriesIT extends Story<ScriptedCeph> {
         shutdown.endsAt("End_ShutdownAbandoned");
 
         hosts.loseCommands("ce-c1", "ledger");
-        StoryRun first = startOn(runbook, "ce-c1").approve();
-        first.failsAt("Task_StartApplications").answer("abandon");
+        StoryRun first = startOn(runbook, "ce-c1");
+        first.findings().assertHas(ApplicationCode.STILL_HALTED, "ledger on ce-c1");
+        first.approve().failsAt("Task_StartApplications").answer("abandon");
         first.endsAt(abandoned);
         StoryRun second = startOn(runbook, "ce-c1").approve();
         second.failsAt("Task_StartApplications").answer("skip");

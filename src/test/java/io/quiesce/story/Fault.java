@@ -10,6 +10,7 @@ enum Fault {
     /** The node leaves the network and keeps its power. */
     HANGS_IN_SHUTDOWN,
     BMC_DEAD,
+    BMC_REFUSES_LOGIN,
     /** The clock is five minutes ahead, which adds a finding to a plan. */
     CLOCK_SKEW,
     APPLICATION_DOES_NOT_STOP,
@@ -35,6 +36,14 @@ enum Fault {
     JOURNAL_HELD,
     /** The program rman has a file open in /data. */
     MOUNT_HELD,
+    /** The mount of /data is locked with the key backup. */
+    MOUNT_LOCKED,
+    /** The service group oradb accepts a request to stop, and goes on running. */
+    GROUP_DOES_NOT_STOP,
+    /** The master refuses to hand its role over. */
+    MASTER_BUSY,
+    /** The node reports that I/O fencing is in progress. */
+    FENCING,
     /** The kernel has the volume journal open, so no process is to blame. */
     KERNEL_OPENER,
     /** The program dd opens the volume journal just as the node begins to leave. */
@@ -51,6 +60,8 @@ enum Fault {
     REFUSES_TO_LEAVE,
     /** The volume journal is resynchronised once the other node is out. */
     RESYNC,
+    /** Like {@link #RESYNC}, with a task that gains a percent in ten minutes. */
+    SLOW_RESYNC,
     /** Like {@link #RESYNC}, but over before any probe sees it. Only the counters of vxstat show it. */
     BRIEF_RESYNC,
     /** The members turn the node away because of a recovery, which passes with time. */

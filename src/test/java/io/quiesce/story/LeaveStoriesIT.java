@@ -13,6 +13,7 @@ import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -175,6 +176,35 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         failure.answer("retry");
 
         assertLeftCleanlyAndAskedOnce(run);
+    }
+
+    // The master
+
+    @Tag("matrix")
+    @Test
+    void theMasterComesBackAsTheCfsPrimaryThatItWas() {
+        start(LEAVE, Map.of("node", "vb-1")).approve().endsAt(LEFT_CLEANLY);
+        start(REJOIN, Map.of("node", "vb-1")).approve().endsAt("End_NodeIsBack");
+
+        assertThat(hosts.changes("primary")).containsExactly("vb-2", "vb-1");
+        assertThat(hosts.changes("mount")).containsExactly("vb-1");
+        assertThat(hosts.changes("master")).as("the role stays where it is").containsExactly("vb-2");
+    }
+
+    @Tag("matrix")
+    @Test
+    void aMasterThatCannotHandOverLeavesOnlyIfAPersonSaysSo() {
+        hosts.fault("vb-1", Fault.MASTER_BUSY);
+        StoryRun first = start(LEAVE, Map.of("node", "vb-1")).approve();
+        assertThat(first.failsAt("Task_HandOverMaster").shows("failure").toString())
+                .contains("vb-2");
+        abandon(first);
+
+        StoryRun second = start(LEAVE, Map.of("node", "vb-1")).approve();
+        second.failsAt("Task_HandOverMaster").answer("skip");
+
+        second.endsAt(LEFT_CLEANLY);
+        assertThat(hosts.changes("leave")).containsExactly("vb-1");
     }
 
     // Open volumes
@@ -342,6 +372,20 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
     }
 
     // Left, but not cleanly
+
+    @Tag("matrix")
+    @Test
+    void aNodeThatCrashesWhileItLeavesHasNotLeftCleanly() {
+        hosts.fault("vb-1", Fault.RESYNC);
+        StoryRun run = waitingLeave();
+
+        hosts.cutPower("vb-2");
+
+        run.waitsFor("recovery", JOURNAL);
+        hosts.fix("vb-1", Fault.RESYNC);
+        run.endsAt(LEFT_NOT_CLEANLY);
+        assertThat(run.notes()).anyMatch(note -> note.startsWith("vb-2 cannot be reached"));
+    }
 
     @Test
     void aLeaveAfterWhichAVolumeIsResynchronisedWasNotClean() {

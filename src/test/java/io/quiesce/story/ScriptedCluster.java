@@ -253,6 +253,9 @@ class ScriptedCluster implements CommandRunner {
         if (has(node, Fault.BMC_DEAD)) {
             return new NotStarted(Reason.UNREACHABLE, "the BMC does not answer");
         }
+        if (has(node, Fault.BMC_REFUSES_LOGIN)) {
+            return new NotStarted(Reason.LOGIN_REFUSED, "the BMC refuses the login");
+        }
         return switch (request) {
             case "power state" -> prints(off.contains(node) ? "off" : "on");
             case "power uuid" -> prints(uuid(node));

@@ -1,20 +1,24 @@
 package io.quiesce.story;
 
 import io.quiesce.command.CommandResult;
+import io.quiesce.vxvm.Samples;
 import io.quiesce.vxvm.probes.Framed;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * CVM without a cluster monitor on vb-1, the master, and vb-2. Both have datadg/datavol mounted at /data. The application
- * batch runs on vb-2 and has datadg/journal open.
+ * batch runs on vb-2 and has datadg/journal open. {@link ScriptedVcs} adds a monitor.
  */
-final class ScriptedVxvm extends ScriptedCluster {
+class ScriptedVxvm extends ScriptedCluster {
 
     private static final String CLEAN_LEAVE = "user initiated stop";
     private static final String NO_VCS = "timeout: failed to run command 'hastatus': No such file or directory";
@@ -26,11 +30,12 @@ final class ScriptedVxvm extends ScriptedCluster {
     private String master = "vb-1";
     private String primary = "vb-1";
     private int reconfigurations;
+    private Instant lastLeave = Instant.EPOCH;
 
     ScriptedVxvm(Clock clock) {
         super("vx", clock, "vb-1", "vb-2");
         application("batch", "vb-2");
-        on(".*ask summary .*", (node, line) -> prints(new Framed().part("summary", 127, NO_VCS)));
+        on(".*ask summary .*", (node, line) -> prints(monitor(new Framed())));
         on(".*ask nodestate .*", (node, line) -> prints(new Framed().part("nodestate", nodeState(node))));
         on(
                 ".*ask recovery .*",
@@ -39,15 +44,17 @@ final class ScriptedVxvm extends ScriptedCluster {
         on(".*ask exports .*", (node, line) -> prints(openVolumes(node)));
         on("cat /proc/mounts", (node, line) -> prints(mountTable(node)));
         on(".*\numount /data", (node, line) -> unmount(node));
-        on(".*\nmount -t vxfs .* /data", (node, line) -> {
-            mounted.add(node);
-            return changed("mount", node);
-        });
+        on(".*\nmount -t vxfs .* /data", (node, line) -> mount(node));
         on(".*\nfsclustadm -v setprimary /data", (node, line) -> {
             primary = node;
             return changed("primary", node);
         });
         on(".*\nvxclustadm setmaster .*", (node, line) -> {
+            if (has(node, Fault.MASTER_BUSY)) {
+                return exits(
+                        1,
+                        "VxVM vxclustadm ERROR V-5-1-0 Master switching, a reconfiguration or a transaction is in progress. Try again");
+            }
             master = line.substring(line.lastIndexOf(' ') + 1);
             return changed("master", master);
         });
@@ -72,6 +79,22 @@ final class ScriptedVxvm extends ScriptedCluster {
     /** Takes the node out with its mount, and without its application. */
     synchronized void leaveByHand(String node) {
         takeOut(node, CLEAN_LEAVE);
+        catchUp();
+    }
+
+    // For a monitor
+
+    /** Adds the answers of the cluster monitor to a probe. */
+    Framed monitor(Framed sections) {
+        return sections.part("summary", 127, NO_VCS);
+    }
+
+    final boolean isLeaving(String node) {
+        return leaving.contains(node);
+    }
+
+    final boolean isMounted(String node) {
+        return mounted.contains(node);
     }
 
     // Changes
@@ -90,6 +113,7 @@ final class ScriptedVxvm extends ScriptedCluster {
     private void takeOut(String node, String reason) {
         List.of(members, leaving, mounted).forEach(set -> set.remove(node));
         reasons.put(node, reason);
+        lastLeave = timeOn(node);
         reconfigurations++;
         members.forEach(survivor -> {
             master = survivor;
@@ -97,15 +121,24 @@ final class ScriptedVxvm extends ScriptedCluster {
         });
     }
 
+    final CommandResult mount(String node) {
+        mounted.add(node);
+        return changed("mount", node);
+    }
+
     private CommandResult unmount(String node) {
         if (has(node, Fault.MOUNT_HELD)) {
             return exits(32, "umount: /data: target is busy.");
         }
-        mounted.remove(node);
-        return changed("unmount", node);
+        return unmountEvenIfBusy(node);
     }
 
-    private CommandResult leave(String node) {
+    final CommandResult unmountEvenIfBusy(String node) {
+        mounted.remove(node);
+        return changed(has(node, Fault.MOUNT_HELD) ? "forced-unmount" : "unmount", node);
+    }
+
+    final CommandResult leave(String node) {
         if (has(node, Fault.REFUSES_TO_LEAVE) && isAnyVolumeOpen(node)) {
             return exits(1, "VxVM vxclustadm ERROR V-5-1-9010 Node leave failed: shared volumes are open");
         }
@@ -114,7 +147,7 @@ final class ScriptedVxvm extends ScriptedCluster {
         return changed("leave", node);
     }
 
-    private CommandResult join(String node) {
+    final CommandResult join(String node) {
         changed("join", node);
         if (has(node, Fault.JOIN_TOO_EARLY) || has(node, Fault.JOIN_REFUSED)) {
             reasons.put(node, has(node, Fault.JOIN_REFUSED) ? "protocol version out of range" : "recovery in progress");
@@ -133,11 +166,14 @@ final class ScriptedVxvm extends ScriptedCluster {
                 .part("nidmap", idMap(node))
                 .part("mode", mode(node))
                 .part("protocol", "Cluster running at protocol 110")
-                .part("tasks", "TASKID  PTID TYPE/STATE    PCT   PROGRESS")
+                .part("tasks", tasks(node))
                 .part("ports", ports(node))
                 .part("fencing", 1, "VXFEN vxfenadm ERROR V-11-2-1115 Local node is not a member of cluster!")
-                .part("serviceguard", 127, "")
-                .part("summary", 127, NO_VCS);
+                .part("serviceguard", 127, "");
+        if (has(node, Fault.FENCING)) {
+            sections.part("fencing", Samples.FENCING.replace("1 in state  8 (running)", "1 in state  4 (fencing)"));
+        }
+        monitor(sections);
         return needsRecovery() && isMember(node)
                 ? volumes(sections, node).part("recovery", recoveredBlocks())
                 : volumes(sections, node);
@@ -248,6 +284,15 @@ final class ScriptedVxvm extends ScriptedCluster {
                 .formatted(name, state, open ? "open" : "closed");
     }
 
+    private String tasks(String node) {
+        String header = "TASKID  PTID TYPE/STATE    PCT   PROGRESS\n";
+        if (!needsRecovery() || !has(node, Fault.SLOW_RESYNC)) {
+            return header;
+        }
+        double percent = Duration.between(lastLeave, timeOn(node)).toSeconds() / 600.0;
+        return header + String.format(Locale.ROOT, "198 RDWRBACK/R %05.2f%% 0/16777216/4096 VOLSTART journal", percent);
+    }
+
     private String recoveredBlocks() {
         boolean recovered = members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.BRIEF_RESYNC));
         return "READ-WRITEBACK\nTYP NAME OPERATIONS BLOCKS\nvol datavol 0 0\nvol journal "
@@ -255,22 +300,23 @@ final class ScriptedVxvm extends ScriptedCluster {
     }
 
     private boolean needsRecovery() {
-        return members.size() == 1 && anyHas(Fault.RESYNC);
+        return members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC));
     }
 
     private String mountTable(String node) {
         String root = "/dev/sda1 / ext4 rw,relatime 0 0";
-        return mounted.contains(node) ? root + "\n/dev/vx/dsk/datadg/datavol /data vxfs rw,cluster 0 0" : root;
+        String lock = has(node, Fault.MOUNT_LOCKED) ? ",mntlock=\"backup\"" : "";
+        return isMounted(node) ? root + "\n/dev/vx/dsk/datadg/datavol /data vxfs rw,cluster" + lock + " 0 0" : root;
     }
 
-    private String openFiles(String node) {
+    String openFiles(String node) {
         String journal = "/dev/vx/rdsk/datadg/journal";
         return (runsBatch(node) ? openFile(4200, "batchd", journal) : "")
                 + (runsDd(node) ? openFile(4201, "dd", journal) : "")
                 + (has(node, Fault.MOUNT_HELD) ? openFile(4202, "rman", "/data/backup") : "");
     }
 
-    private static String openFile(int pid, String program, String path) {
+    static String openFile(int pid, String program, String path) {
         return "p%d\nc%s\nLroot\nf3u\nn%s\n".formatted(pid, program, path);
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.hosts.IdentityCode;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -44,7 +45,9 @@ class HostsIT extends ScenarioIT {
     @Test
     void theApplicationStopsThenTheHostsGoOffAndAllComesBack() {
         Run shutdown = start("hosts-shutdown", ALL);
-        ShownFindings.of(shutdown).assertHas(ApplicationCode.RUNS, "ledger", "db-1");
+        ShownFindings.of(shutdown)
+                .assertHas(ApplicationCode.RUNS, "ledger", "db-1")
+                .assertLacks(IdentityCode.ENGINE_HOST);
         shutdown.approve();
         assertEnd(shutdown, "End_HostsAreOff");
 

@@ -19,9 +19,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.ApplicationContext;
-import org.springframework.test.util.ReflectionTestUtils;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails, and nobody is there to answer. */
 class PowerFailureIT extends PowerScenarioIT {
@@ -58,60 +57,15 @@ class PowerFailureIT extends PowerScenarioIT {
 
     @Tag("matrix")
     @Tag("ci")
-    @Test
-    void aRepeatedReportNeverOverrulesAPerson() {
-        Run aborted = reportPowerFailure(() -> {});
-        aborted.abort("operator", "the generator runs");
-        assertThat(ups().post(REPORT, null).body().at("/0/state").asText())
-                .as("while the run cleans up")
-                .isEqualTo("ignored");
-        aborted.end();
-        Desk.Answer withRefusedCluster = ups().post(REPORT + "&cluster=ceph-lab", null);
-        assertThat(withRefusedCluster.body().findValuesAsText("state")).containsExactly("ignored", "refused");
-        assertThat(leases()).isZero();
-
-        ups().delete(REPORT);
-        Run rejected = reportPowerFailure(() -> {});
-        rejected.decide("operator", "Task_ApprovePlan", "reject");
-        rejected.end();
-
-        Desk.Answer repeated = ups().post(REPORT, null);
-        assertThat(repeated.status()).isEqualTo(200);
-        assertThat(repeated.body().at("/0/run").asText()).isEqualTo(rejected.id());
-        assertThat(leases()).isZero();
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void installedCopiesOfTheEarlierScriptGoOnWorking() throws IOException {
-        callScript("src/test/resources/ups/first-version", "fails");
+    @ParameterizedTest
+    @ValueSource(strings = {"docs/ups/quiesce-power-failure", "src/test/resources/ups/first-version"})
+    void theScriptAndInstalledCopiesOfTheEarlierOneReportAndTakeBack(String script) throws IOException {
+        callScript(script, "fails");
         Run run = awaitShutdown();
 
-        callScript("src/test/resources/ups/first-version", "back");
+        callScript(script, "back");
 
         assertThat(endWithoutPeople(run)).isEqualTo("End_PlanWasRejected");
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aBmcThatRefusesTheLoginIsAskedOnlyOnceMore(@Autowired ApplicationContext context) {
-        approveInAdvance();
-        hosts.fault("ovs-e1", "bmc-wrong-password", Map.of());
-        Run run = reportPowerFailure(() -> {});
-        await().atMost(PATIENCE).until(() -> probesOutsideSteps(run) > 0);
-
-        ReflectionTestUtils.invokeMethod(context.getBean("silentBmcs"), "probeAll");
-
-        assertThat(probesOutsideSteps(run)).isOne();
-        run.delete();
-    }
-
-    private long probesOutsideSteps(Run run) {
-        String sql =
-                "select count(*) from command where root_id = ? and step = 'Power failure' and ended_at is not null";
-        return jdbc.sql(sql).param(run.id()).query(Long.class).single();
     }
 
     /** Without its state file, the script of earlier releases goes on repeating a refused report after the failure. */
@@ -146,120 +100,6 @@ class PowerFailureIT extends PowerScenarioIT {
         return Json.readTree("the answer", new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void whetherAClusterIsOffIsAskedOfItsNodes() {
-        approveInAdvance();
-        Run first = reportPowerFailure(() -> {});
-        assertThat(endWithoutPeople(first)).isEqualTo("End_EnvironmentIsOff");
-        assertThat(ups().post(REPORT, null).body().at("/0/state").asText()).isEqualTo("off");
-        ups().delete(REPORT);
-        assertThat(ups().post(REPORT, null).body().at("/0/state").asText()).isEqualTo("off");
-        assertThat(desk("auditor").file("/runs/" + first.id() + "/record.html")).isNotEmpty();
-
-        List<String> off = hosts.off();
-        hosts.power(off.get(off.size() - 1), "on");
-
-        Run second = reportPowerFailure(() -> {});
-        assertThat(second.id()).isNotEqualTo(first.id());
-        second.delete();
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aPlanIsMadeAgainWhenASilentBmcAnswers() {
-        approveInAdvance();
-        hosts.fault("ovs-e1", "bmc-dead", Map.of());
-        Run first = reportPowerFailure(() -> {});
-        String task = first.awaitTask("Task_ApprovePlan");
-        await().atMost(PATIENCE).until(() -> alarms(first.id()).stream().anyMatch(subject -> subject.contains(task)));
-
-        hosts.mend("ovs-e1", "bmc-dead");
-
-        assertThat(endWithoutPeople(first)).isEqualTo("End_PlanWasRejected");
-        Run second = awaitShutdown();
-        await().atMost(PATIENCE).until(() -> !decisions(second).isEmpty());
-        assertThat(decisions(second).get(0).path("comment").asText()).startsWith("Approved in advance");
-        second.abort("operator", "the test is over");
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aShutdownWithoutEarlierApprovalWaitsForAPerson() throws Exception {
-        hosts.fault("ovs-e2", "unreachable", Map.of());
-        approveInAdvance();
-
-        assertThat(new String(desk("auditor").file("/in-advance"), StandardCharsets.UTF_8))
-                .contains(LabHosts.CLUSTER + ": approved", "batteries")
-                .doesNotContain("Ask an approver");
-
-        callScript("docs/ups/quiesce-power-failure", "fails");
-        Run run = awaitShutdown();
-        String task = run.awaitTask("Task_ApprovePlan");
-
-        await().atMost(PATIENCE)
-                .until(() -> alarms(run.id()).stream().anyMatch(subject -> subject.startsWith("alarm-" + task)));
-        assertThat(run.tasks()).containsExactly("Task_ApprovePlan");
-        run.decide("operator", "Task_ApprovePlan", "reject");
-        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
-        assertThat(alarms(run.id())).hasSize(2);
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aPlanThatWaitsIsRejectedWhenThePowerIsBack() {
-        Run run = reportPowerFailure(() -> {});
-        run.awaitTask("Task_ApprovePlan");
-
-        assertThat(ups().delete(REPORT).body().at("/0/run").asText()).isEqualTo(run.id());
-
-        assertThat(run.end()).isEqualTo("End_PlanWasRejected");
-        assertThat(decisions(run).get(0).path("comment").asText())
-                .isEqualTo("The power is back, as powersupply reported.");
-        assertThat(ups().delete(REPORT).body()).as("nothing is on").isEmpty();
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aPlanThatComesTooLateIsForPeople() {
-        approveInAdvance();
-
-        assertThat(whyItWaits(() -> jdbc.sql("update power_failure_run set reported_at = ?")
-                        .param(OffsetDateTime.now().minusHours(1))
-                        .update()))
-                .contains("Nobody has reported since ");
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void whoIsNoApproverAnyMoreHasApprovedNothing() {
-        approveInAdvance();
-        jdbc.sql("update approval_in_advance set approved_by = 'auditor'").update();
-
-        assertThat(ups().get(REPORT).body().at("/0/approved").asBoolean()).isFalse();
-        assertThat(whyItWaits(() -> {})).contains("auditor, who approved it in advance, is no approver any more.");
-    }
-
-    /** The notes of a run whose plan nobody has approved. */
-    private String whyItWaits(Runnable then) {
-        Run run = reportPowerFailure(then);
-        String task = run.awaitTask("Task_ApprovePlan");
-        await().atMost(PATIENCE).until(() -> alarms(run.id()).stream().anyMatch(subject -> subject.contains(task)));
-        run.decide("operator", "Task_ApprovePlan", "reject");
-        run.end();
-        return desk("auditor")
-                .get("/runs/" + run.id() + "/live")
-                .body()
-                .path("notes")
-                .toString();
-    }
-
     /** Calls a script as a UPS daemon does. */
     private void callScript(String path, String event) throws IOException {
         Path login =
@@ -276,25 +116,6 @@ class PowerFailureIT extends PowerScenarioIT {
                         "QUIESCE_LATEST",
                         directory.resolve("latest").toString()));
         script.start();
-    }
-
-    @Tag("matrix")
-    @Tag("ci")
-    @Test
-    void aClusterOnWhichAnotherRunWorksIsNamedToEverybody() {
-        hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
-        Run check = start(
-                "open-vstorage-health-check",
-                Map.of("cluster", LabHosts.CLUSTER, "reason", "before the storm", "drainLimit", "PT5S"));
-        check.awaitTask("Task_ResolveServices");
-
-        Desk.Answer refused = ups().post(REPORT, null);
-
-        assertThat(refused.status()).isEqualTo(409);
-        assertThat(refused.body().at("/0/text").asText()).contains("Check services and vPools", "operator");
-        assertThat(alarms("")).hasSize(1);
-        check.decide("operator", "Task_ResolveServices", "abandon");
-        check.end();
     }
 
     @Test

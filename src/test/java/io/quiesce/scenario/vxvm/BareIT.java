@@ -1,13 +1,15 @@
 package io.quiesce.scenario.vxvm;
 
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.scenario.LabHosts;
+import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.vxvm.plan.LeaveCode;
+import io.quiesce.vxvm.plan.OpenVolumeCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -22,6 +24,11 @@ import org.springframework.beans.factory.annotation.Autowired;
 /** Two nodes without a cluster monitor, so the runbooks control applications, mounts and membership directly. */
 @Tag("matrix")
 class BareIT extends VxScenarioIT {
+
+    private static final String LONG_DRAIN = "Task_DecideLongDrain";
+
+    @Autowired
+    MovableClock clock;
 
     @Override
     public String cluster() {
@@ -60,24 +67,75 @@ class BareIT extends VxScenarioIT {
         assertThat(hosts.effects("resync begun")).isEmpty();
     }
 
+    @Tag("ci")
     @Test
-    void theMasterComesBackAsTheCfsPrimaryThatItWas() {
-        assertEnd(leaving("vb-1"), "End_NodeHasLeftCleanly");
-        assertThat(happened("master moved")).containsExactly("vb-2");
+    void aLeaveOutlastsItsHoldersALateRefusalALostAnswerAndHoursOfWaiting() {
+        hosts.fault("vb-2", "nfs-export", Map.of("mount", "/data"));
+        hosts.fault("vb-2", "checkpoint-mounted", Map.of("mount", "/data", "name", "nightly"));
+        hosts.fault("vb-2", "mntlock", Map.of("mount", "/data", "key", "backup"));
+        hosts.fault("vb-2", "process-holder", Map.of("target", "datadg/journal", "command", "dd"));
+        // VxVM 3.1 refuses a leave while a volume is open, here after 40 seconds of lab time
+        hosts.fault("vb-2", "stopnode-refuses", Map.of("seconds", 40));
+        Run leave = start(LEAVE, Run.with(of("vb-2"), "drainLimit", "PT2S"));
+        ShownFindings.of(leave).assertHas(OpenVolumeCode.HELD_BY_EXPORT);
+        assertThat(leave.shown("Task_ApprovePlan", "planView").toString()).contains("/data_nightly");
+        leave.approve();
 
-        assertEnd(rejoining("vb-1"), "End_NodeIsBack");
+        awaitSample(leave, "volumes", "NFS");
+        assertThat(hosts.effects("unmounted")).isEmpty();
+        hosts.mend("vb-2", "nfs-export");
+        awaitUntil(() -> !leave.shown(LONG_DRAIN, "drain").toString().contains("NFS"));
+        assertThat(leave.shown(LONG_DRAIN, "drain").toString()).contains("dd");
+        leave.decide("operator", LONG_DRAIN, "offline-anyway");
+        leave.decide("approver", "Task_ConfirmForce", "confirm");
 
-        assertThat(hosts.effects("primary moved"))
-                .extracting(LabHosts.Effect::node)
-                .containsExactly("vb-2", "vb-1");
-        assertThat(happened("mounted")).containsExactly("/data");
-        assertThat(happened("master moved")).containsExactly("vb-2");
+        leave.assertThatFailure().hasReason(REQUEST_REFUSED).mentions("shared volumes are open");
+        assertThat(hosts.effects("leave begun")).isEmpty();
+        hosts.mend("vb-2", "process-holder");
+        hosts.mend("vb-2", "stopnode-refuses");
+        hosts.fault("vb-2", "drops-line", Map.of("match", "stopnode", "when", "during"));
+        hosts.fault("vb-2", "volume-reopened", Map.of("volume", "datadg/journal", "when", "leave"));
+        leave.decide("operator", "Task_ResolveFailure", "retry");
+
+        awaitSample(leave, "leave", "dsmc");
+        assertCannotBeAborted(leave);
+        assertWaitsForHoursWithoutASessionOrARowOfHistory(leave);
+        hosts.mend("vb-2", "volume-reopened");
+        clock.putForward(Duration.ofSeconds(30));
+
+        assertEnd(leave, "End_NodeHasLeftCleanly");
+        assertThat(notes(leave)).contains("vb-2 has left cleanly: it says so itself, and so does vb-1");
+        assertAskedOnce("vb-2");
+        assertThat(happened("unmounted")).containsExactly("/data_nightly", "/data");
+        assertThat(hosts.effects("forced unmount")).isEmpty();
     }
 
-    // A leave that waits
+    private void assertCannotBeAborted(Run leave) {
+        Desk.Answer answer = leave.abort("operator", "the module has not arrived");
 
-    @Autowired
-    MovableClock clock;
+        assertThat(answer.status()).isEqualTo(409);
+        assertThat(answer.message()).contains("past the point of no return", "vb-2 was asked to leave at");
+        assertThat(leave.ended()).isFalse();
+        assertThat(sent("kill -TERM")).isZero();
+    }
+
+    private void assertWaitsForHoursWithoutASessionOrARowOfHistory(Run leave) {
+        awaitUntil(() -> pause(leave) != null);
+        long nodesReached = flowNodes(leave);
+
+        for (int hour = 0; hour < 4; hour++) {
+            passAndLookAgain(leave, Duration.ofHours(1));
+        }
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+            assertThat(pause(leave)).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(31));
+            assertThat(hosts.atWork("vb-2")).as("sessions that somebody holds").isEmpty();
+            assertThat(hosts.atWork("vb-1")).isEmpty();
+            assertThat(unansweredLines(leave)).isEmpty();
+        });
+        assertThat(leave.tasks()).isEmpty();
+        assertThat(flowNodes(leave)).isEqualTo(nodesReached).isLessThan(600);
+    }
 
     @AfterEach
     void putTheClockRight() {
@@ -119,33 +177,5 @@ class BareIT extends VxScenarioIT {
                 .param(run.id())
                 .query(String.class)
                 .list();
-    }
-
-    @Test
-    void aLeaveWaitsForHoursWithoutASessionAThreadOrARowOfHistory() {
-        hosts.fault("vb-2", "volume-reopened", Map.of("volume", "datadg/journal", "when", "leave"));
-        Run leave = leaving("vb-2");
-        awaitEffect("volume opened");
-        awaitUntil(() -> samples(leave, "leave").toString().contains("datadg/journal is open") && pause(leave) != null);
-        long nodesReached = flowNodes(leave);
-
-        for (int tenMinutes = 0; tenMinutes < 24; tenMinutes++) {
-            passAndLookAgain(leave, Duration.ofMinutes(10));
-        }
-
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-            assertThat(pause(leave)).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(31));
-            assertThat(hosts.atWork("vb-2")).as("sessions that somebody holds").isEmpty();
-            assertThat(hosts.atWork("vb-1")).isEmpty();
-            assertThat(unansweredLines(leave)).isEmpty();
-        });
-        assertThat(leave.tasks()).isEmpty();
-        assertThat(flowNodes(leave)).isEqualTo(nodesReached).isLessThan(600);
-        hosts.mend("vb-2", "volume-reopened");
-        clock.putForward(Duration.ofSeconds(30));
-        assertEnd(leave, "End_NodeHasLeftCleanly");
-        assertThat(happened("leave begun")).containsExactly("vb-2");
-        assertThat(hosts.effects("leave asked again")).isEmpty();
-        assertThat(flowNodes(leave)).isLessThan(600);
     }
 }

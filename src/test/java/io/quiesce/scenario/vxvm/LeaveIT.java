@@ -2,13 +2,14 @@ package io.quiesce.scenario.vxvm;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
+import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.OpenVolumeCode;
-import java.time.Duration;
+import io.quiesce.vxvm.vcs.VcsCode;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,16 @@ class LeaveIT extends VxScenarioIT {
     @Tag("ci")
     @Test
     void aSlaveLeavesAndComesBackWithItsGroupsAndApplications() {
-        Run leave = leaving("vx-3");
+        Run leave = start(LEAVE, of("vx-3"));
+        assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
+                .contains("You accept this", "(oracle, user oracle)");
+        // the run stops oracle and collectord itself
+        ShownFindings.of(leave)
+                .assertLacks(OpenVolumeCode.USED_BY_PROGRAMS)
+                .assertHas(LeaveCode.GAB_PORTS_STAY_OPEN, ANY);
+        assertThat(hosts.effects()).isEmpty();
+
+        leave.approve();
 
         assertEnd(leave, "End_NodeHasLeftCleanly");
         assertThat(happened("left cluster")).containsExactly("vx-3");
@@ -41,65 +51,53 @@ class LeaveIT extends VxScenarioIT {
     }
 
     @Test
-    void theQuestionOfALongDrainClosesWhenTheProcessLetsGo() {
-        hosts.fault("vx-4", "process-holder", Map.of("target", "/oradata", "command", "rman", "user", "oracle"));
-        Run leave = leaving("vx-4", Map.of("drainLimit", "PT2S"));
+    void theMasterLeavesDespiteALostAnswerAndComesBackWithoutVcsRunning() {
+        hosts.fault("vx-1", "engine-shutdown", Map.of("value", "PromptLocal"));
+        hosts.fault("vx-1", "drops-line", Map.of("match", "-offline cvm", "when", "during"));
+        // keeps the group stopping long enough for a second request to be possible
+        hosts.fault("vx-1", "volume-reopened", Map.of("volume", "rawdg/rawvol", "when", "leave"));
+        Run leave = start(LEAVE, of("vx-1"));
+        ShownFindings.of(leave).assertHas(VcsCode.ENGINE_SHUTDOWN_PROMPTS, "PromptLocal");
 
-        awaitHolder(leave, "rman");
-        leave.decide("operator", "Task_DecideLongDrain", "wait");
-        hosts.mend("vx-4", "process-holder");
+        leave.approve();
+        awaitSample(leave, "leave", "rawdg/rawvol is open");
+        hosts.mend("vx-1", "volume-reopened");
 
-        await().atMost(Duration.ofSeconds(60)).until(() -> leave.tasks().isEmpty());
         assertEnd(leave, "End_NodeHasLeftCleanly");
+        assertAskedOnce("vx-1");
         assertThat(hosts.effects("forced unmount")).isEmpty();
+        assertThat(sent("hastop")).isZero();
+        assertThat(happenedOn("vx-1", "primary moved")).isEmpty();
+
+        hosts.mend("vx-1", "engine-shutdown");
+        byHand("vx-1", "hastop -local");
+        awaitEffect("engine stopped");
+        for (String unusualOutput : List.of("wording", "nodestate-layout", "cfscluster-layout", "vxtask-unsupported")) {
+            hosts.nodes().forEach(node -> hosts.fault(node, unusualOutput, Map.of()));
+        }
+        Run rejoin = start(REJOIN, of("vx-1"));
+        assertThat(rejoin.shown("Task_ApprovePlan", "planView").asText())
+                .contains(
+                        "become CFS primary of /oradata again",
+                        "bring the service group web_mnt online",
+                        "start collector");
+
+        rejoin.approve();
+
+        assertEnd(rejoin, "End_NodeIsBack");
+        assertThat(happened("engine started")).containsExactly("vx-1");
+        assertThat(happened("join begun")).containsExactly("vx-1");
+        assertThat(happenedOn("vx-1", "mounted")).containsExactlyInAnyOrder("/oradata", "/oraarch", "/weblogs");
+        assertThat(happenedOn("vx-1", "application started")).containsExactly("collector");
+        assertThat(happenedOn("vx-1", "primary moved")).containsExactlyInAnyOrder("/oradata", "/oraarch", "/weblogs");
+        assertThat(happened("master moved")).as("the role stays where it is").containsExactly("vx-2");
+        assertThat(hosts.effects("resync begun")).isEmpty();
     }
 
-    @Test
-    void aDrainThatNeverEndsIsAbandonedAndTheGroupsGoBack() {
-        hosts.fault("vx-3", "process-holder", Map.of("target", "/oradata", "command", "rman", "user", "oracle"));
-        Run leave = leaving("vx-3", Map.of("drainLimit", "PT2S"));
-
-        leave.decide("operator", "Task_DecideLongDrain", "abandon");
-        assertThat(leave.shown("Task_DecidePutBack", "taken").toString()).contains("oradb", "collector");
-        leave.decide("operator", "Task_DecidePutBack", "put-back");
-
-        assertEnd(leave, "End_LeaveWasAbandoned");
-        assertThat(notes(leave)).anySatisfy(note -> assertThat(note)
-                .contains("vx-3 has not left; taken from it so far", "service group oradb", "collector"));
-        assertThat(hosts.effects("left cluster")).isEmpty();
-        assertThat(hosts.effects("leave begun")).isEmpty();
-        assertThat(happened("application started")).contains("collector");
-    }
-
-    @Test
-    void aProcessIsCutOffOnlyIfASecondPersonAgrees() {
-        hosts.fault("vx-4", "process-holder", Map.of("target", "/oradata", "command", "rman", "user", "oracle"));
-        Run leave = leaving("vx-4", Map.of("drainLimit", "PT2S"));
-        goOnAnyway(leave, "rman");
-        leave.decide("approver", "Task_ConfirmForce", "refuse");
-        assertThat(hosts.effects("forced unmount")).isEmpty();
-        goOnAnyway(leave, "rman");
-
-        leave.decide("approver", "Task_ConfirmForce", "confirm");
-
-        leave.end();
-        assertThat(hosts.effects("forced unmount")).isNotEmpty();
-    }
-
-    @Tag("ci")
-    @Test
-    void nothingIsTouchedIfThePlanIsRejected() {
-        Run leave = start(LEAVE, of("vx-3"));
-        assertThat(leave.shown("Task_ApprovePlan", "planView").toString())
-                .contains("You accept this", "(oracle, user oracle)");
-        // the run stops oracle and collectord itself
-        ShownFindings.of(leave)
-                .assertLacks(OpenVolumeCode.USED_BY_PROGRAMS)
-                .assertHas(LeaveCode.GAB_PORTS_STAY_OPEN, ANY);
-
-        leave.decide("operator", "Task_ApprovePlan", "reject");
-
-        assertEnd(leave, "End_PlanWasRejected");
-        assertThat(hosts.effects()).isEmpty();
+    private List<String> happenedOn(String node, String effect) {
+        return hosts.effects(effect).stream()
+                .filter(one -> one.node().equals(node))
+                .map(LabHosts.Effect::object)
+                .toList();
     }
 }

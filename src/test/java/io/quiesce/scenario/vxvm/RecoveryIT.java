@@ -1,6 +1,5 @@
 package io.quiesce.scenario.vxvm;
 
-import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,16 +14,6 @@ import org.junit.jupiter.api.Test;
 /** After a crash, a run shows the volumes to resynchronise and their progress until the cluster is whole. */
 @Tag("matrix")
 class RecoveryIT extends VxScenarioIT {
-
-    private Run startAssessment(String drainLimit) {
-        return start(ASSESS, Map.of("cluster", cluster(), "reason", "vx-3 has crashed", "drainLimit", drainLimit));
-    }
-
-    /** Crashes vx-3 and slows the resynchronisation of its open volumes by this factor. */
-    private void crashWithSlowResync(int factor) {
-        hosts.fault("vx-1", "slow-resync", Map.of("factor", factor));
-        crash("vx-3");
-    }
 
     /** Returns the volume's progress text from each sample that lists it. */
     private List<String> progress(Run run, String volume) {
@@ -43,35 +32,15 @@ class RecoveryIT extends VxScenarioIT {
         return Double.parseDouble(progress.substring(0, progress.indexOf(' ')));
     }
 
-    @Test
-    void aClusterThatIsWholeIsNotWatched() {
-        Run run = startAssessment("PT30M");
-
-        assertEnd(run, "End_NothingNeedsRecovery");
-        assertThat(notes(run)).contains("No volume of vx-lab needs recovery.");
-        assertThat(samples(run, "recovery")).isEmpty();
-    }
-
-    @Test
-    void aPersonCanEndTheWatchIfTheClusterHasLeftTheInventory() {
-        crashWithSlowResync(200);
-        Run run = startAssessment("PT30M");
-        awaitNote(run, "rawdg/rawvol needs recovery");
-
-        jdbc.sql("update lease set cluster = 'vx-old' where root_id = ?")
-                .param(run.id())
-                .update();
-
-        run.decide("operator", "Task_ResolveFailure", "abandon");
-        assertThat(run.end()).isEqualTo("End_AssessmentWasAbandoned");
-    }
-
     @Tag("ci")
     @Test
     void theResynchronisationAfterACrashIsWatchedToItsEnd() {
-        crashWithSlowResync(200);
+        hosts.fault("vx-1", "slow-resync", Map.of("factor", 200));
+        hosts.power("vx-3", "off");
+        awaitEffect("left cluster uncleanly");
+        awaitEffect("resync begun");
 
-        Run run = startAssessment("PT30M");
+        Run run = start(ASSESS, Map.of("cluster", cluster(), "reason", "vx-3 has crashed", "drainLimit", "PT30M"));
         // this note comes after the notes for the other disk group
         awaitNote(run, "rawdg/rawvol needs recovery");
         hosts.fault("vx-1", "slow-resync", Map.of("factor", 20));
@@ -95,104 +64,5 @@ class RecoveryIT extends VxScenarioIT {
                 .isSorted()
                 .allSatisfy(percent -> assertThat(percent).isBetween(0.0, 100.0));
         assertThat(samples(run, "recovery")).last().isEqualTo(Json.array());
-    }
-
-    @Test
-    void recoveryIoShowsProgressWhereNoSharedTaskIsListed() {
-        hosts.nodes().forEach(node -> hosts.fault(node, "vxtask-unsupported", Map.of()));
-        crashWithSlowResync(40);
-
-        Run run = startAssessment("PT30M");
-        awaitUntil(() -> progress(run, "oradg/archvol").size() > 1);
-        hosts.mend("vx-1", "slow-resync");
-
-        assertEnd(run, "End_ClusterIsWhole");
-        List<String> progress = progress(run, "oradg/archvol");
-        assertThat(progress).last().asString().endsWith("blocks so far");
-        assertThat(progress.stream().filter(text -> text.contains("blocks")))
-                .extracting(RecoveryIT::number)
-                .isSorted();
-    }
-
-    /** One large volume may take hours without being stuck. In the lab, a drain is stuck after four seconds. */
-    @Test
-    void aSlowResynchronisationIsNotCalledStuck() {
-        crashWithSlowResync(10);
-
-        Run run = startAssessment("PT30M");
-
-        assertEnd(run, "End_ClusterIsWhole");
-        assertThat(jdbc.sql("select count(*) from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?")
-                        .param(run.id())
-                        .query(Long.class)
-                        .single())
-                .as("questions")
-                .isZero();
-    }
-
-    @Test
-    void aPersonDecidesWhetherToWaitOnWhenTheLimitIsOver() {
-        crashWithSlowResync(40);
-        Run run = startAssessment("PT1S");
-
-        awaitUntil(
-                () -> run.shown("Task_DecideLongRecovery", "drain").toString().contains("oradg/archvol"));
-        run.decide("operator", "Task_DecideLongRecovery", "wait");
-        hosts.mend("vx-1", "slow-resync");
-
-        awaitUntil(run::ended);
-        assertEnd(run, "End_ClusterIsWhole");
-    }
-
-    @Test
-    void aResynchronisationThatDoesNotMoveIsCalledStuck() {
-        crashWithSlowResync(1_000_000);
-        Run run = startAssessment("PT30M");
-
-        assertThat(run.shown("Task_DecideLongRecovery", "drain").asText()).contains("\"why\":\"stuck\"");
-        run.decide("operator", "Task_DecideLongRecovery", "abandon");
-
-        assertEnd(run, "End_AssessmentWasAbandoned");
-        hosts.mend("vx-1", "slow-resync");
-        awaitUntil(() -> hosts.effects("resync done").size() == 4);
-    }
-
-    @Test
-    void anAbortEndsTheWatchAndTouchesNothing() {
-        crashWithSlowResync(40);
-        Run run = startAssessment("PT30M");
-        awaitUntil(() -> !samples(run, "recovery").isEmpty());
-
-        assertThat(run.abort("operator", "the cluster is looked at by somebody else")
-                        .status())
-                .isEqualTo(202);
-
-        assertEnd(run, "End_AssessmentWasAborted");
-        assertThat(notes(run)).contains("vx-1 is up").anySatisfy(note -> assertThat(note)
-                .startsWith("vx-3 is "));
-        assertThat(sent("vxvol")).isZero();
-    }
-
-    @Test
-    void aPersonIsAskedIfNoMemberAnswersAndALookLaterIsEnough() {
-        hosts.nodes().forEach(node -> hosts.fault(node, "unreachable", Map.of()));
-        Run run = startAssessment("PT30M");
-
-        run.assertThatFailure().hasReason(NO_ANSWER).mentions("vx-lab", "vx-1", "vx-4");
-        hosts.nodes().forEach(node -> hosts.mend(node, "unreachable"));
-        run.decide("operator", "Task_ResolveFailure", "retry");
-
-        assertEnd(run, "End_ClusterIsWhole");
-    }
-
-    @Test
-    void anAssessmentThatNobodyAnswersIsAbandoned() {
-        hosts.nodes().forEach(node -> hosts.fault(node, "unreachable", Map.of()));
-        Run run = startAssessment("PT30M");
-
-        run.decide("operator", "Task_ResolveFailure", "abandon");
-
-        assertEnd(run, "End_AssessmentWasAbandoned");
-        assertThat(notes(run)).noneMatch(note -> note.startsWith("No volume"));
     }
 }

@@ -5,17 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
-import io.quiesce.command.Command;
-import io.quiesce.command.CommandResult;
-import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.Target;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 
 /** Scenarios on the clusters of VxVM that the lab pretends. */
@@ -36,13 +30,7 @@ public abstract class VxScenarioIT extends ScenarioIT {
 
     /** A leave whose plan a person has approved. */
     public Run leaving(String node) {
-        return leaving(node, Map.of());
-    }
-
-    Run leaving(String node, Map<String, Object> settings) {
-        Map<String, Object> values = new TreeMap<>(of(node));
-        values.putAll(settings);
-        Run run = start(LEAVE, values);
+        Run run = start(LEAVE, of(node));
         run.approve();
         return run;
     }
@@ -96,19 +84,6 @@ public abstract class VxScenarioIT extends ScenarioIT {
                 });
     }
 
-    /** Waits until the task shows the holder of a volume. A short limit can expire before the first sample. */
-    static void awaitHolder(Run leave, String holder) {
-        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        leave.shown("Task_DecideLongDrain", "drain").toString())
-                .contains(holder));
-    }
-
-    /** Decides that the node leaves although a program that the task shows uses a volume. */
-    static void goOnAnyway(Run leave, String holder) {
-        awaitHolder(leave, holder);
-        leave.decide("operator", "Task_DecideLongDrain", "offline-anyway");
-    }
-
     void awaitNote(Run run, String words) {
         await().atMost(Duration.ofSeconds(60))
                 .pollInterval(Duration.ofMillis(100))
@@ -122,35 +97,9 @@ public abstract class VxScenarioIT extends ScenarioIT {
         assertThat(happened("offline asked again")).doesNotContain("cvm");
     }
 
-    /** Asserts that no leave command was sent and no leave happened. */
-    void assertNobodyWasAskedToLeave() {
-        assertThat(sent("stopnode")).isZero();
-        assertThat(sent("-offline cvm")).isZero();
-        assertThat(hosts.effects("leave begun")).isEmpty();
-        assertThat(hosts.effects("left cluster")).isEmpty();
-    }
-
     void assertEnd(Run run, String end) {
         assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo(end);
         assertThat(leases()).isZero();
-    }
-
-    /** Whether a node can be logged in to, such as one that boots. */
-    boolean answers(String node) {
-        return runOn(node, "true") instanceof Exited;
-    }
-
-    private CommandResult runOn(String node, String line) {
-        return wire.run(
-                new Target(cluster(), node),
-                Command.read("by-hand-" + UUID.randomUUID(), line, Duration.ofSeconds(30)));
-    }
-
-    /** Cuts a member's power, and waits until the others begin to resynchronise its open volumes. */
-    void crash(String node) {
-        hosts.power(node, "off");
-        awaitEffect("left cluster uncleanly");
-        awaitEffect("resync begun");
     }
 
     /** Returns the samples of a drain in order, each as a list of rows. */
