@@ -9,8 +9,14 @@ enum Fault {
     IGNORES_SHUTDOWN,
     /** The node leaves the network and keeps its power. */
     HANGS_IN_SHUTDOWN,
+    /** The node gets power and never answers. */
+    HANGS_IN_BOOT,
     BMC_DEAD,
     BMC_REFUSES_LOGIN,
+    /** The BMC accepts the request, and the power stays off. */
+    IGNORES_POWER_ON,
+    /** The BMC shows no UUID, so only a change of power can prove whose it is. */
+    BMC_WITHOUT_UUID,
     /** The clock is five minutes ahead, which adds a finding to a plan. */
     CLOCK_SKEW,
     APPLICATION_DOES_NOT_STOP,
@@ -27,6 +33,14 @@ enum Fault {
     HALTED_VOLUME,
     /** The node's member of the Arakoon cluster voldrv does not answer. */
     ARAKOON_DOWN,
+    /** The guests of the node are off again right after their start. */
+    DYING_GUESTS,
+    VPOOL_NOT_MOUNTED,
+    /** The node's volumedriver came up before the backend. Its volume stays stopped until it is restarted. */
+    STOPPED_VOLUME,
+    RABBITMQCTL_HANGS,
+    /** RabbitMQ is older than 3.4. */
+    NO_FORCE_BOOT,
 
     // VxVM
 

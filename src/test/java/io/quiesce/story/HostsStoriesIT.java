@@ -3,7 +3,10 @@ package io.quiesce.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StepFailureReason;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +19,26 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
 
     HostsStoriesIT() {
         super(ScriptedHosts::new);
+    }
+
+    @Tag("matrix")
+    @Test
+    void hostsGoOffOnceAPersonAcceptsARebootAndTheNextPlanSaysWhichIsOff() {
+        StoryRun run = start("hosts-shutdown", Map.of("leaveOut", "db-1"));
+        run.findings().assertHas(LeaveOutCode.NODE_UP);
+        hosts.rebootByHand("db-2");
+
+        run.approve()
+                .asks("Task_ResolveFailure")
+                .because(StepFailureReason.UNEXPECTED_REBOOT)
+                .answer("retry");
+
+        run.endsAt("End_HostsAreOff");
+        assertThat(hosts.off()).containsExactly("db-2");
+        start("hosts-shutdown", Map.of("leaveOut", "db-2"))
+                .findings()
+                .assertHas(LeaveOutCode.NODE_OFF)
+                .assertLacks(LeaveOutCode.NODE_UP);
     }
 
     @Test

@@ -42,6 +42,8 @@ class ScriptedCluster implements CommandRunner {
     private final Map<String, Integer> boots = new HashMap<>();
     private final Set<List<Object>> faults = new HashSet<>();
     private final Map<String, String> lostCommands = new HashMap<>();
+    private final Map<String, String> swappedAddresses = new HashMap<>();
+    private final Map<String, String> swappedBmcs = new HashMap<>();
     private final Set<String> running = new HashSet<>();
     private final List<String> changes = new ArrayList<>();
 
@@ -110,6 +112,20 @@ class ScriptedCluster implements CommandRunner {
     synchronized void rebootByHand(String node) {
         cutPower(node);
         boot(node);
+    }
+
+    synchronized void switchOnByHand(String node) {
+        boot(known(node));
+    }
+
+    /** Acts as if the inventory gave each of the two nodes the address of the other. */
+    synchronized void swapAddresses(String one, String other) {
+        swappedAddresses.putAll(Map.of(known(one), other, known(other), one));
+    }
+
+    /** Acts as if the inventory gave each of the two nodes the BMC of the other. */
+    synchronized void swapBmcs(String one, String other) {
+        swappedBmcs.putAll(Map.of(known(one), other, known(other), one));
     }
 
     // What a story asks of the hosts
@@ -206,12 +222,12 @@ class ScriptedCluster implements CommandRunner {
 
     @Override
     public synchronized CommandResult run(Target target, Command command) {
-        String node = target.node();
+        String node = swappedAddresses.getOrDefault(target.node(), target.node());
         if (!target.cluster().equals(name) || !nodes.contains(node)) {
             return NotStarted.noSuchNode(target);
         }
         if (command.kind() == Command.Kind.POWER) {
-            return bmc(node, command.line());
+            return bmc(swappedBmcs.getOrDefault(target.node(), target.node()), command.line());
         }
         if (!answers(node)) {
             return silence(node);
@@ -219,7 +235,7 @@ class ScriptedCluster implements CommandRunner {
         if (lostCommands.containsKey(node) && command.line().contains(lostCommands.get(node))) {
             return lostConnection();
         }
-        return shells.run(target, command);
+        return shells.run(new Target(name, node), command);
     }
 
     @Override
@@ -254,24 +270,38 @@ class ScriptedCluster implements CommandRunner {
             return new NotStarted(Reason.UNREACHABLE, "the BMC does not answer");
         }
         if (has(node, Fault.BMC_REFUSES_LOGIN)) {
-            return new NotStarted(Reason.LOGIN_REFUSED, "the BMC refuses the login");
+            return new NotStarted(Reason.LOGIN_REFUSED, "the BMC refused the login");
         }
         return switch (request) {
             case "power state" -> prints(off.contains(node) ? "off" : "on");
-            case "power uuid" -> prints(uuid(node));
+            case "power uuid" -> prints(has(node, Fault.BMC_WITHOUT_UUID) ? "" : uuid(node));
             case "power on" -> powerOn(node);
+            case "power force-off" -> forceOff(node);
             default -> throw new AssertionError("no story expects '%s' for %s".formatted(request, node));
         };
     }
 
     private Exited powerOn(String node) {
         changed("power-on", node);
-        boot(node);
+        if (!has(node, Fault.IGNORES_POWER_ON)) {
+            boot(node);
+        }
+        return prints("accepted");
+    }
+
+    private Exited forceOff(String node) {
+        changed("force-off", node);
+        cutPower(node);
         return prints("accepted");
     }
 
     private void boot(String node) {
-        if (off.remove(node)) {
+        if (!off.remove(node)) {
+            return;
+        }
+        if (has(node, Fault.HANGS_IN_BOOT)) {
+            halfDown.add(node);
+        } else {
             boots.merge(node, 1, Integer::sum);
             booted(node);
         }

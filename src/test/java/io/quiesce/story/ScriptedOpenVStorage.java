@@ -23,8 +23,29 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
     static final List<String> MASTERS = List.of("ovs-m1", "ovs-m2", "ovs-m3");
     static final List<String> STORAGE_NODES = List.of("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
 
-    private static final Map<String, String> GUESTS = Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3");
+    private static final String MOUNTED = "/mnt/vpool1 is a mountpoint";
     private static final List<String> ARAKOON_CLUSTERS = List.of("ovsdb", "voldrv");
+    private static final List<String> STORAGE_UNITS = List.of(
+            "ovs-watcher-framework",
+            "ovs-workers",
+            "ovs-watcher-volumedriver",
+            "ovs-volumedriver_vpool1",
+            "ovs-dtl_vpool1",
+            "ovs-albaproxy_vpool1");
+    private static final List<String> MASTER_UNITS = List.of(
+            "ovs-arakoon-ovsdb",
+            "ovs-arakoon-voldrv",
+            "ovs-scheduled-tasks",
+            "ovs-webapp-api",
+            "ovs-volumerouter-consumer",
+            "ovs-snmp");
+
+    final ScriptedServices services;
+
+    private final List<String> masters = new ArrayList<>(MASTERS);
+    private final List<String> volumeOwners = new ArrayList<>(STORAGE_NODES);
+    private final Map<String, String> homesOfGuests =
+            new HashMap<>(Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3"));
 
     /** The name of Quiesce's snapshot on the volume of each node. */
     private final Map<String, String> snapshots = new TreeMap<>();
@@ -32,19 +53,31 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
     ScriptedOpenVStorage(Clock clock) {
         super("ovs", clock, "ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1");
         List.of("db01", "web01").forEach(this::startWorkload);
+        services = new ScriptedServices(this, masters);
         on(".*section services .*", (node, line) -> prints(facts(node)));
-        on(".*section mount .*", (node, line) -> prints(new Framed().part("mount", "/mnt/vpool1 is a mountpoint")));
+        on(".*section mount .*", (node, line) -> prints(vpool(node)));
+        on(".*\nstep truncate .*", (node, line) -> probeVPool(node));
+        on(".*section packages .*", (node, line) -> prints(versions()));
+        on(".*section log .*", (node, line) -> prints(emptyLogs(line)));
         on(".*\nclusters\n.*", (node, line) -> prints(arakoonConfiguration()));
         on(".*section member .*", (node, line) -> prints(arakoonMembers(node)));
-        on(".*rabbitmqctl cluster_status.*", (node, line) -> brokers(node));
         on(".*section list v list .*", (node, line) -> prints(guests(node)));
-        for (String guest : GUESTS.keySet()) {
+        for (String guest : homesOfGuests.keySet()) {
             on(".*domain='?%s\\b.*v shutdown .*".formatted(guest), (node, line) -> askToStop(node, guest));
             on(".*domain='?%s\\b.*v destroy .*".formatted(guest), (node, line) -> destroy(guest));
+            on(".*domain='?%s\\b.*system start .*".formatted(guest), (node, line) -> start(node, guest));
         }
         for (String phase : List.of("list", "leftovers", "begin", "poll", "end")) {
             on(".* python2.7 - %s .*".formatted(phase), (node, line) -> volumes(node, phase, line));
         }
+        on(".* python2.7 - restart .*", (node, line) -> restartVolumes());
+    }
+
+    /** Removes all guests and volumes, and makes the extra nodes masters. */
+    synchronized void leaveOnlyEmptyMasters() {
+        homesOfGuests.clear();
+        volumeOwners.clear();
+        masters.addAll(List.of("ovs-e1", "ovs-e2"));
     }
 
     /** The nodes whose volume has a snapshot of Quiesce. */
@@ -52,11 +85,28 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
         return Set.copyOf(snapshots.keySet());
     }
 
+    @Override
+    void catchUp() {
+        services.catchUp();
+    }
+
+    @Override
+    void booted(String node) {
+        services.booted(node);
+        homesOfGuests.forEach((guest, home) -> {
+            if (home.equals(node)) {
+                stopWorkload(guest);
+            }
+        });
+    }
+
     // Nodes
 
     private Framed facts(String node) {
-        String services = units(node).map(unit -> unit + "|start/running|100").collect(Collectors.joining("\n"));
-        String type = MASTERS.contains(node) ? "MASTER" : "EXTRA";
+        String jobs = units(node)
+                .map(unit -> unit + (services.runs(node, unit) ? "|start/running|100" : "|stop/waiting|"))
+                .collect(Collectors.joining("\n"));
+        String type = masters.contains(node) ? "MASTER" : "EXTRA";
         return new Framed()
                 .part(
                         "clock",
@@ -71,53 +121,62 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
                         STORAGE_NODES.contains(node) ? 0 : 1,
                         "{\"core\": {\"nodetype\": \"%s\"}}".formatted(type))
                 .part("store", 1, "No such file or directory")
-                .part("services", services)
+                .part("services", jobs)
                 .part("root", "/dev/sda1 41153760 6201344 34952416 16% /")
                 .part("up", "86400.00 336960.00")
-                .part("daemon memcached", " * memcached is running")
-                .part("daemon nginx", " * nginx is running")
-                .part(
-                        "daemon rabbitmq",
-                        "Status of node 'rabbit@%s' ...\n[{pid,100},\n {running_applications,[{rabbit,\"RabbitMQ\",\"3.2.4\"}]}]"
-                                .formatted(node))
+                .part("daemon memcached", services.status(node, "memcached"))
+                .part("daemon nginx", services.status(node, "nginx"))
+                .part("daemon rabbitmq-server", services.status(node, "rabbitmq-server"))
                 .part("disks", 2, "No such file or directory");
     }
 
-    private static Stream<String> units(String node) {
+    private Stream<String> units(String node) {
         if (!STORAGE_NODES.contains(node)) {
             return Stream.of("alba-asdmanager");
         }
-        Stream<String> arakoon = MASTERS.contains(node) ? ARAKOON_CLUSTERS.stream() : Stream.empty();
-        return Stream.concat(
-                Stream.of("ovs-watcher-framework", "ovs-workers", "ovs-volumedriver_vpool1", "ovs-dtl_vpool1"),
-                arakoon.map("ovs-arakoon-"::concat));
+        return Stream.concat(STORAGE_UNITS.stream(), masters.contains(node) ? MASTER_UNITS.stream() : Stream.empty());
     }
 
-    private static Framed arakoonConfiguration() {
-        String members = MASTERS.stream().map(ScriptedCluster::machineId).collect(Collectors.joining(","));
+    private Framed arakoonConfiguration() {
+        String members = masters.stream().map(ScriptedCluster::machineId).collect(Collectors.joining(","));
         Framed sections = new Framed();
         ARAKOON_CLUSTERS.forEach(name -> sections.part("cluster " + name, name + "\n[global]\ncluster = " + members));
         return sections;
     }
 
     private Framed arakoonMembers(String node) {
-        String leader = MASTERS.stream().filter(this::isUp).findFirst().orElseThrow();
+        String leader = masters.stream().filter(this::isUp).findFirst().orElseThrow();
         String state = node.equals(leader) ? "Stable_master" : "Slave_steady_state";
         Framed members = new Framed().part("member ovsdb", state).part("member voldrv", state);
         return has(node, Fault.ARAKOON_DOWN) ? members.part("member voldrv", 2, "Connection refused") : members;
     }
 
-    private CommandResult brokers(String node) {
-        return prints(
-                "Cluster status of node 'rabbit@%s' ...".formatted(node),
-                "[{nodes,[{disc,%s}]},".formatted(brokerNames(MASTERS.stream())),
-                " {running_nodes,%s},".formatted(brokerNames(MASTERS.stream().filter(this::isUp))),
-                " {partitions,[]}]",
-                "...done.");
+    private Framed vpool(String node) {
+        return has(node, Fault.VPOOL_NOT_MOUNTED)
+                ? new Framed().part("mount", 1, "/mnt/vpool1 is not a mountpoint")
+                : new Framed().part("mount", MOUNTED);
     }
 
-    private static String brokerNames(Stream<String> nodes) {
-        return nodes.map("'rabbit@%s'"::formatted).collect(Collectors.joining(",", "[", "]"));
+    private CommandResult probeVPool(String node) {
+        changed("vpool-probe", node);
+        Framed sections = vpool(node).part("still", MOUNTED);
+        List.of("truncate", "touch", "write", "remove", "left").forEach(step -> sections.part(step, ""));
+        return prints(sections);
+    }
+
+    private static Framed versions() {
+        return new Framed()
+                .part("kernel", "3.13.0-79-generic")
+                .part("system", "PRETTY_NAME=\"Ubuntu 14.04.4 LTS\"")
+                .part("packages", "openvstorage-core 2.6.0-eugene.30");
+    }
+
+    private static Framed emptyLogs(String line) {
+        Framed sections = new Framed();
+        for (int log = 1; log < line.split("section log ", -1).length; log++) {
+            sections.part("log " + log, "");
+        }
+        return sections;
     }
 
     // Guests
@@ -128,7 +187,7 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
             return sections.part("list", 1, "error: failed to connect to the hypervisor");
         }
         sections.part("list", "");
-        GUESTS.forEach((guest, home) -> {
+        homesOfGuests.forEach((guest, home) -> {
             if (home.equals(node)) {
                 String state = runs(guest) ? "running" : "shut off";
                 sections.part("list", guest)
@@ -161,21 +220,51 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
         return prints("destroyed");
     }
 
+    private CommandResult start(String node, String guest) {
+        if (has(node, Fault.VPOOL_NOT_MOUNTED)) {
+            return prints(
+                    "tried 1",
+                    "shut off",
+                    "error: Failed to start domain " + guest,
+                    "error: Failed to open file '/mnt/vpool1/%s.raw': No such file or directory".formatted(guest));
+        }
+        if (!has(node, Fault.DYING_GUESTS)) {
+            startWorkload(guest);
+        }
+        changed("vm-start", guest);
+        return prints("tried 0", "running", "Domain %s started".formatted(guest));
+    }
+
     // Volumes, as volumes.py reports them
 
     private CommandResult volumes(String node, String phase, String line) {
         JsonNode request = Json.readTree("a request", line.substring(line.indexOf('{'), line.lastIndexOf('}') + 1));
         List<String> lines = new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read"))));
-        for (String owner : STORAGE_NODES) {
+        for (String owner : volumeOwners) {
             Map<String, Object> volume = new HashMap<>(Map.of("vpool", "vpool1", "volume", owner));
             if (!isUp(owner) || has(owner, Fault.UNREACHABLE)) {
                 volume.put("state", "owner-down");
+            } else if (has(owner, Fault.STOPPED_VOLUME)) {
+                volume.put("state", "unreachable");
             } else {
                 volume.put("owner", "vpool1" + machineId(owner));
                 volume.putAll(owner.equals(node) ? ownVolume(node, phase, request) : Map.of("state", "not-local"));
             }
             if (!request.path("except").toString().contains('"' + owner + '"')) {
                 lines.add(Json.write(volume));
+            }
+        }
+        lines.add(Json.write(Map.of("end", lines.size())));
+        return prints(lines.toArray(String[]::new));
+    }
+
+    private CommandResult restartVolumes() {
+        List<String> lines = new ArrayList<>(List.of(Json.write(Map.of("vpool", "vpool1", "pool", "read"))));
+        for (String owner : volumeOwners) {
+            if (has(owner, Fault.STOPPED_VOLUME)) {
+                fix(owner, Fault.STOPPED_VOLUME);
+                changed("volume-restart", owner);
+                lines.add(Json.write(Map.of("vpool", "vpool1", "volume", owner, "state", "present")));
             }
         }
         lines.add(Json.write(Map.of("end", lines.size())));

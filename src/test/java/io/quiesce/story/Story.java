@@ -60,6 +60,7 @@ abstract class Story<C extends ScriptedCluster> {
             "shutdown_record",
             "leave_record",
             "seen_node",
+            "controller",
             "caution",
             "cluster_state");
 

@@ -50,10 +50,11 @@ final class StoryRun {
             assertThat(answer.status()).as(answer.message()).isEqualTo(204);
         }
 
-        /** Asserts that the answer is refused, and that the question stays open. */
-        Question refuses(String person, String choice) {
+        /** Asserts that the answer is refused, with these words, and that the question stays open. */
+        Question refuses(String person, String choice, String... words) {
             Desk.Answer answer = send(person, choice);
             assertThat(answer.status()).as(answer.message()).isBetween(400, 499);
+            List.of(words).forEach(word -> assertThat(answer.message()).contains(word));
             assertThat(new Desk(port, "admin").get(path).ok()).as("still open").isTrue();
             return this;
         }
@@ -162,6 +163,12 @@ final class StoryRun {
         assertThat(run.outcome()).as(this::state).isEqualTo(end);
     }
 
+    /** Lets time pass until the run or one of its phases has reached this element. */
+    void passes(String element) {
+        until(element, () -> column("select act_id_ from act_hi_actinst where root_proc_inst_id_ = ?")
+                .contains(element));
+    }
+
     boolean isLocked() {
         return !column("select cluster from lease where root_id = ?").isEmpty();
     }
@@ -185,6 +192,12 @@ final class StoryRun {
 
     void abort() {
         assertThat(run.abort("operator", "the work was called off").status()).isEqualTo(202);
+    }
+
+    /** An administrator releases the cluster lock that the run has kept. */
+    void giveBack() {
+        Desk.Answer answer = new Desk(port, "admin").post("/runs/" + id() + "/give-back", Map.of("reason", "checked"));
+        assertThat(answer.status()).as(answer.message()).isEqualTo(200);
     }
 
     /** Deletes the run as Cockpit does, and expects the clean-up to release the cluster lock. */
@@ -217,6 +230,13 @@ final class StoryRun {
         return new Desk(port, "operator")
                 .get("/runs/%s/%s".formatted(id(), route))
                 .body();
+    }
+
+    /** The HTTP status with which a route of the run's page answers an auditor. */
+    int statusOf(String route) {
+        return new Desk(port, "auditor")
+                .get("/runs/%s/%s".formatted(id(), route))
+                .status();
     }
 
     List<String> notes() {

@@ -59,17 +59,9 @@ class AbortAndDeletionIT extends ScenarioIT {
     @Tag("matrix")
     @Tag("ci")
     @Test
-    void aDeletionInCockpitCleansUpAndThenFreesTheCluster() {
-        isDeleted(runInTheFlush());
-    }
-
-    @Tag("matrix")
-    @Test
     void aDeletionCleansUpDuringThePreflightChecks() {
-        isDeleted(start(SHUTDOWN));
-    }
+        Run run = start(SHUTDOWN);
 
-    private void isDeleted(Run run) {
         run.delete();
 
         await().atMost(Duration.ofSeconds(40)).until(() -> leases() == 0);

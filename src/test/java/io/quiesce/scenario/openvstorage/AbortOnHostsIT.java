@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Promised;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -32,7 +33,6 @@ import org.slf4j.LoggerFactory;
 class AbortOnHostsIT extends ScenarioIT {
 
     private static final Logger log = LoggerFactory.getLogger(AbortOnHostsIT.class);
-    private static final List<String> NODES = List.of("ovs-m1", "ovs-e1");
     private static final int SECONDS = 5;
 
     /** How a person stops a run. */
@@ -57,33 +57,12 @@ class AbortOnHostsIT extends ScenarioIT {
                 assertThat(answer.status()).as(answer.body().toString()).isEqualTo(204);
             }
         },
-        DECISION {
-            @Override
-            Run reach(AbortOnHostsIT test) {
-                test.hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
-                Run run = test.startAndApprove();
-                run.awaitTask("Task_DecideLongVmDrain");
-                return run;
-            }
-
-            @Override
-            void open(int port, Run run) {
-                run.decide("operator", "Task_DecideLongVmDrain", "abandon");
-            }
-        },
         COCKPIT {
             @Override
             void open(int port, Run run) {
                 run.delete();
             }
         };
-
-        /** A run that waits for a person and has talked to all nodes. */
-        Run reach(AbortOnHostsIT test) {
-            Run run = test.start(SHUTDOWN);
-            run.awaitTask("Task_ApprovePlan");
-            return run;
-        }
 
         abstract void open(int port, Run run);
 
@@ -123,29 +102,38 @@ class AbortOnHostsIT extends ScenarioIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "MESSAGE", mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource
     void anAbortEndsProcessesOnHostsWithinSeconds(Door door) {
-        assertGoneAfter(door);
+        // the way of the abort does not depend on the stack, and two plain hosts are the cheapest to check
+        LabHosts plain = new LabHosts(port, "hosts-lab");
+        plain.reset();
+        Run run = start("hosts-shutdown", Run.with(SHUTDOWN, "cluster", "hosts-lab"));
+        run.awaitTask("Task_ApprovePlan");
+        Stubborn stubborn = Stubborn.of(run, wire, "hosts-lab", plain.nodes());
+
+        assertGone(stubborn, run, plain, () -> door.open(port, run));
     }
 
     @Test
-    void anAbortMessageSentByHandEndsProcessesOnHosts() {
-        assertGoneAfter(Door.MESSAGE);
+    void abandoningARunEndsItsProcessesOnHostsWithinSeconds() {
+        hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of("vm", "web01"));
+        Run run = startAndApprove();
+        run.awaitTask("Task_DecideLongVmDrain");
+        Stubborn stubborn = Stubborn.of(run, wire, cluster(), List.of("ovs-m1", "ovs-e1"));
+
+        assertGone(stubborn, run, hosts, () -> run.decide("operator", "Task_DecideLongVmDrain", "abandon"));
     }
 
-    private void assertGoneAfter(Door door) {
-        Run run = door.reach(this);
-        Stubborn stubborn = Stubborn.of(run, wire, cluster(), NODES);
-
+    private void assertGone(Stubborn stubborn, Run run, LabHosts lab, Runnable stop) {
         Instant click = Instant.now();
-        door.open(port, run);
+        stop.run();
         Duration took = Duration.between(click, stubborn.awaitGone());
 
-        log.info("{}: nothing was left on the hosts {} ms after the click", door, took.toMillis());
+        log.info("nothing was left on the hosts {} ms after the click", took.toMillis());
         assertThat(took).isLessThan(Promised.withinSeconds(SECONDS));
         await().atMost(Duration.ofSeconds(40)).until(() -> leases() == 0);
         assertThat(notes(run))
-                .containsAll(hosts.nodes().stream()
+                .containsAll(lab.nodes().stream()
                         .map(node -> node + ": 0 processes left")
                         .toList());
     }
@@ -180,25 +168,6 @@ class AbortOnHostsIT extends ScenarioIT {
         assertThat(leases()).isZero();
         hosts.mend("ovs-e1", "hangs");
         hosts.mend("ovs-e1", "unreachable");
-    }
-
-    /** The node may go off at any moment, and no other run must be working on the cluster then. */
-    @Test
-    void aNodeThatWasAskedToGoOffAndIsSilentKeepsTheCluster() {
-        hosts.fault("ovs-e1", "ignores-shutdown", Map.of());
-        Run run = startAndApprove();
-        await().atMost(Duration.ofSeconds(90)).until(() -> commandCount(run, "ovs-e1", "last_act", "exited") > 0);
-        hosts.fault("ovs-e1", "hangs", Map.of());
-
-        assertThat(run.abort("operator", "called off").status()).isEqualTo(202);
-
-        assertThat(run.end()).isEqualTo("End_ShutdownWasAborted");
-        assertThat(tryToStart("operator", SHUTDOWN).message()).contains("effect is unknown", run.id());
-        Desk.Answer given =
-                new Desk(port, "admin").post("/runs/" + run.id() + "/give-back", Map.of("reason", "it is off by now"));
-        assertThat(given.status()).as(given.body().toString()).isEqualTo(200);
-        hosts.mend("ovs-e1", "hangs");
-        hosts.mend("ovs-e1", "ignores-shutdown");
     }
 
     private long commandCount(Run run, String node, String kind, String outcome) {

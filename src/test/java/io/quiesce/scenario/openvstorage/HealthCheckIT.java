@@ -1,7 +1,6 @@
 package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
@@ -11,7 +10,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,10 +83,12 @@ class HealthCheckIT extends ScenarioIT {
     }
 
     @Test
-    void aMaskedBugReportTellsNoNameAndNoAddress() {
+    void aMaskedBugReportTellsNoNameAndNoAddressEvenOfASilentNode() {
         hosts.fault("ovs-m2", "service-will-not-start", Map.of("service", "rabbitmq-server"));
         byHand("ovs-m2", "service rabbitmq-server stop");
+        hosts.fault("ovs-e2", "unreachable", Map.of());
         Run run = check();
+        assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("ovs-e2");
         run.decide("operator", "Task_ResolveServices", "abandon");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
 
@@ -97,28 +97,16 @@ class HealthCheckIT extends ScenarioIT {
 
         assertThat(masked).hasSameSizeAs(unmasked);
         assertThat(unmasked.toString()).contains("ovs-m2", run.id());
+        assertThat(unmasked.get("report.md"))
+                .contains("did not answer when this was written: 1", "(Connection refused)`: `logs/ovs-e2`")
+                .contains("| `ovs-e2` | `extra` | `not known` |");
         assertThat(masked.toString())
                 .contains("node-2", "rabbit@node-2")
                 .doesNotContain(run.id(), LabHosts.CLUSTER)
+                .doesNotContain(byHand("ovs-e1", "cat /etc/openvstorage_id").strip(), E2_MACHINE_ID)
                 .doesNotContainPattern("(?i)\\bovs-[mbe]\\d")
                 .doesNotContainPattern("vpool\\d")
                 .doesNotContainPattern("\\b10\\.\\d+\\.\\d+\\.\\d+");
-    }
-
-    @Test
-    void aNodeThatDoesNotAnswerIsNotHealthyAndIsInTheBugReport() {
-        hosts.fault("ovs-e2", "unreachable", Map.of());
-        Run run = check();
-        assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("ovs-e2");
-        run.decide("operator", "Task_ResolveServices", "accept");
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
-
-        assertThat(archive("approver", run, "").get("report.md"))
-                .contains("did not answer when this was written: 1", "(Connection refused)`: `logs/ovs-e2`")
-                .contains("| `ovs-e2` | `extra` | `not known` |");
-        assertThat(archive("approver", run, "?masked=true").toString())
-                .doesNotContain("ovs-e2", LabHosts.CLUSTER)
-                .doesNotContain(byHand("ovs-e1", "cat /etc/openvstorage_id").strip(), E2_MACHINE_ID);
     }
 
     private Desk desk(String person) {
@@ -144,78 +132,6 @@ class HealthCheckIT extends ScenarioIT {
     }
 
     @Test
-    void looksAgainWhenAPersonSaysThatItIsMended() {
-        hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
-        Run run = check();
-        run.awaitTask("Task_ResolveServices");
-        hosts.mend("ovs-e1", "service-will-not-start");
-
-        run.decide("operator", "Task_ResolveServices", "retry");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
-    }
-
-    @Test
-    void theQuestionClosesByItselfOnceAllIsWellAgain() {
-        hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
-        Run run = check();
-        run.awaitTask("Task_ResolveServices");
-
-        hosts.mend("ovs-e1", "service-will-not-start");
-        byHand("ovs-e1", "service ovs-workers start");
-
-        await().atMost(Duration.ofMinutes(1)).until(run::ended);
-        assertThat(run.outcome()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
-        assertThat(notes(run))
-                .contains("The question 'Resolve services' closed by itself: the run goes on without an answer.");
-    }
-
-    @Test
-    void aPersonMayStartTheVolumesOfAnEarlyVolumedriver() {
-        hosts.fault("ovs-b1", "asds-down", Map.of());
-        hosts.fault("ovs-b2", "asds-down", Map.of());
-        byHand("ovs-m1", "restart ovs-volumedriver_vpool1");
-        hosts.mend("ovs-b1", "asds-down");
-        hosts.mend("ovs-b2", "asds-down");
-        Run run = check();
-
-        assertThat(run.shown("Task_ResolveServices", "services").asText()).contains("volumes of vpool1", "stopped");
-        run.decide("operator", "Task_ResolveServices", "restart-volumes");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
-        assertThat(effects("volume restarted")).contains("ovs-m1 db01-root.raw", "ovs-m1 db01-data.raw");
-        assertThat(notes(run)).anySatisfy(note -> assertThat(note).startsWith("vpool1: volumes restarted: "));
-    }
-
-    @Test
-    void writesNothingOnTheRootDiskWhereAVPoolIsNotMounted() {
-        hosts.fault("ovs-e2", "vpool-not-mounted", Map.of("vpool", "vpool1"));
-        // long enough for a volumedriver to mount its vPool after a boot
-        Run run = start("open-vstorage-health-check", Run.with(CHECK, "drainLimit", "PT20S"));
-
-        assertThat(run.shown("Task_ResolveServices", "services").asText())
-                .contains("ovs-e2", "vPool vpool1", "not mounted");
-        run.decide("operator", "Task_ResolveServices", "abandon");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
-        assertThat(byHand("ovs-e2", "find /mnt/vpool1 -name 'quiesce-*'")).isBlank();
-    }
-
-    @Test
-    void waitsForAVPoolThatIsMountedLateAndAsksNobody() {
-        hosts.fault("ovs-e2", "vpool-not-mounted", Map.of("vpool", "vpool1"));
-        Run run = start("open-vstorage-health-check", Run.with(CHECK, "drainLimit", "PT5M"));
-        await().atMost(Duration.ofMinutes(1)).until(() -> {
-            Desk.Answer waiting = desk("admin").get("/engine-rest/execution/count?activityId=Timer_NextLook");
-            return waiting.body().path("count").asInt() == 1;
-        });
-
-        hosts.mend("ovs-e2", "vpool-not-mounted");
-
-        assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsAreHealthy");
-    }
-
-    @Test
     void restartsTheBrokerThatLostSightOfTheOthersAndNoOther() {
         hosts.fault("ovs-m3", "partition", Map.of());
 
@@ -235,19 +151,5 @@ class HealthCheckIT extends ScenarioIT {
         run.decide("operator", "Task_ResolveServices", "abandon");
         assertThat(run.end()).isEqualTo("End_ServicesAndVPoolsHaveOpenIssues");
         assertThat(notes(run)).noneMatch(note -> note.startsWith("Left behind"));
-    }
-
-    @Tag("ci")
-    @Test
-    void anAbortLeavesNothingBehind() {
-        hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
-        Run run = check();
-        run.awaitTask("Task_ResolveServices");
-
-        assertThat(run.abort("operator", "enough").status()).isEqualTo(202);
-
-        await().atMost(Duration.ofSeconds(30)).until(run::ended);
-        assertThat(run.outcome()).isEqualTo("End_CheckWasAborted");
-        assertThat(leases()).isZero();
     }
 }

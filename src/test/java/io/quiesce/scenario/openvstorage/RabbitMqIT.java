@@ -1,10 +1,8 @@
 package io.quiesce.scenario.openvstorage;
 
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.BOOT_NOT_FORCED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.command.Command;
@@ -24,7 +22,6 @@ import io.quiesce.openvstorage.rabbitmq.ForcedBoot;
 import io.quiesce.openvstorage.rabbitmq.RabbitMq;
 import io.quiesce.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.openvstorage.restart.RestartPlan;
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -46,14 +43,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 
 /**
- * RabbitMQ comes up on every master, for any order of stops and starts. A forced boot needs two people. One cluster has
- * 3.2.4, whose brokers wait once; the other 3.10, whose brokers wait ten times.
+ * What depends on the commands and the timing of RabbitMQ; the decisions are in {@code RabbitMqStoriesIT}. One cluster
+ * has 3.2.4, whose brokers wait once; the other 3.10, whose brokers wait ten times.
  */
 @Tag("matrix")
 class RabbitMqIT extends ScenarioIT {
@@ -138,9 +133,12 @@ class RabbitMqIT extends ScenarioIT {
     // ---- the verbs alone
 
     @Test
-    void startsOneByOneInTheWrongOrderLoseEveryBrokerButTheLast() {
+    void anOldBrokerCannotBeForcedAndStartsAloneOnlyIfItWentDownLast() {
         stop(master(1), master(2), master(3));
 
+        assertThat(new ForcedBoot(wire).force(master(1)))
+                .isEqualTo(new Reading.Read<>(new ForcedBoot.BootOutcome.BootRefused(
+                        "this RabbitMQ does not know force_boot, which came with 3.4")));
         assertThat(started(master(1))).isInstanceOf(RepairOutcome.StillDown.class);
         assertThat(started(master(2))).isInstanceOf(RepairOutcome.StillDown.class);
         assertThat(started(master(3))).isInstanceOf(RepairOutcome.ServiceRuns.class);
@@ -149,31 +147,7 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     @Test
-    void startsOneByOneFromTheLastThatWentDownBringAllBack() {
-        stop(master(1), master(2), master(3));
-
-        assertThat(MASTERS)
-                .allSatisfy(master -> assertThat(started(master)).isInstanceOf(RepairOutcome.ServiceRuns.class));
-    }
-
-    @Test
-    void otherBrokersJoinABrokerWhoseBootWasForced() {
-        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
-
-        assertThat(new ForcedBoot(wire).force(systemdMaster(1)).asOptional())
-                .hasValueSatisfying(
-                        outcome -> assertThat(outcome).isInstanceOf(ForcedBoot.BootOutcome.BootForced.class));
-        await().atMost(Duration.ofSeconds(20))
-                .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
-        fanOut.over(List.of(systemdMaster(2), systemdMaster(3)), this::started);
-
-        assertThat(look(List.of(systemdMaster(3), systemdMaster(2), systemdMaster(1))))
-                .allMatch(Broker::runs);
-        assertThat(systemd.effects("broker boot forced")).hasSize(1);
-    }
-
-    @Test
-    void aWaitingBrokerIsStoppedAndItsBootForced() {
+    void aWaitingBrokerIsStoppedAndItsBootForcedAndTheOthersJoinIt() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
         await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
@@ -186,16 +160,12 @@ class RabbitMqIT extends ScenarioIT {
 
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(look(List.of(systemdMaster(1)))).allMatch(Broker::runs));
-    }
 
-    @Test
-    void nothingIsForcedWhereRabbitMqIsTooOldForIt() {
-        stop(master(1), master(2), master(3));
+        fanOut.over(List.of(systemdMaster(2), systemdMaster(3)), this::started);
 
-        assertThat(new ForcedBoot(wire).force(master(3)))
-                .isEqualTo(new Reading.Read<>(new ForcedBoot.BootOutcome.BootRefused(
-                        "this RabbitMQ does not know force_boot, which came with 3.4")));
-        assertThat(look(MASTERS)).noneMatch(Broker::runs);
+        assertThat(look(List.of(systemdMaster(3), systemdMaster(2), systemdMaster(1))))
+                .allMatch(Broker::runs);
+        assertThat(systemd.effects("broker boot forced")).hasSize(1);
     }
 
     // ---- the phase
@@ -266,26 +236,6 @@ class RabbitMqIT extends ScenarioIT {
         return run(SYSTEMD, "os-m3", "os-m2", "os-m1");
     }
 
-    private void breakBrokers(int... numbers) {
-        for (int number : numbers) {
-            hosts.fault("ovs-m" + number, "rabbitmq-down", Map.of());
-        }
-    }
-
-    private void mendBrokers(int... numbers) {
-        for (int number : numbers) {
-            hosts.mend("ovs-m" + number, "rabbitmq-down");
-        }
-    }
-
-    @Test
-    void nothingIsDoneWhereAllRun() {
-        assertThat(outcome(run())).isEqualTo("done");
-
-        assertThat(started(hosts)).isEmpty();
-        assertThat(leases()).isZero();
-    }
-
     @Test
     void allAreStartedAtTheSameTimeWhenNoneRuns() {
         stop(master(1), master(2), master(3));
@@ -297,14 +247,6 @@ class RabbitMqIT extends ScenarioIT {
                 .containsExactlyInAnyOrder(
                         "ovs-m1 rabbitmq-server", "ovs-m2 rabbitmq-server", "ovs-m3 rabbitmq-server");
         assertThat(notes(run)).anyMatch(note -> note.startsWith("ovs-m1: start rabbitmq-server worked"));
-    }
-
-    @Test
-    void allAreStartedAtTheSameTimeWithSystemdToo() {
-        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
-
-        assertThat(outcome(runOnSystemd())).isEqualTo("done");
-        assertThat(started(systemd)).hasSize(3);
     }
 
     @Test
@@ -324,14 +266,6 @@ class RabbitMqIT extends ScenarioIT {
     }
 
     @Test
-    void onlyThoseThatAreDownAreStartedBesideOneThatRuns() {
-        stop(master(3), master(1));
-
-        assertThat(outcome(run())).isEqualTo("done");
-        assertThat(started(hosts)).containsExactlyInAnyOrder("ovs-m1 rabbitmq-server", "ovs-m3 rabbitmq-server");
-    }
-
-    @Test
     void aWaitingBrokerComesUpWithTheOthersWithoutARestart() {
         stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
         byHand(systemdMaster(1), "systemctl start --no-block rabbitmq-server");
@@ -343,119 +277,8 @@ class RabbitMqIT extends ScenarioIT {
         assertThat(systemd.journal("os-m1")).noneMatch(line -> line.contains("systemctl restart"));
     }
 
-    @Test
-    void aBrokerThatNeverStartsIsPutBeforeAPersonWhoSkipsIt() {
-        breakBrokers(1);
-        Run run = run();
-
-        JsonNode shown = run.shown("Task_DecideRabbitMq", "rabbit");
-        assertThat(shown.asText())
-                .contains("RabbitMQ runs on 2 of 3 masters", "ovs-m3 went down last", "\"tried\":\"twice\"");
-        run.decide("operator", "Task_DecideRabbitMq", "skip");
-
-        assertThat(outcome(run)).isEqualTo("skipped");
-    }
-
-    @Test
-    void noBootIsForcedBesideABrokerThatRuns() {
-        breakBrokers(1);
-        Run run = run();
-
-        Desk.Answer refused =
-                run.answer("operator", "Task_DecideRabbitMq", Map.of("decision", "force_boot", "comment", "it has to"));
-
-        assertThat(refused.ok()).isFalse();
-        assertThat(refused.message()).contains("No boot can be forced");
-        run.decide("operator", "Task_DecideRabbitMq", "abandon");
-        assertThat(outcome(run)).isEqualTo("abandoned");
-    }
-
-    @Test
-    void allIsTriedAgainWhenAPersonSaysThatItIsMended() {
-        breakBrokers(1, 2, 3);
-        Run run = run();
-        run.awaitTask("Task_DecideRabbitMq");
-        mendBrokers(1, 2, 3);
-
-        run.decide("operator", "Task_DecideRabbitMq", "retry");
-
-        assertThat(outcome(run)).isEqualTo("done");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aQuestionClosesOnceAllBrokersRunAlsoThatForASecondPerson(boolean second) {
-        breakBrokers(1, 2, 3);
-        Run run = run();
-        run.awaitTask("Task_DecideRabbitMq");
-        if (second) {
-            run.decide("operator", "Task_DecideRabbitMq", "force_boot");
-            run.awaitTask("Task_ConfirmForce");
-        }
-        mendBrokers(1, 2, 3);
-        fanOut.over(MASTERS, this::started);
-
-        assertThat(outcome(run)).isEqualTo("done");
-        assertThat(notes(run)).anyMatch(note -> note.contains("closed by itself"));
-    }
-
-    @Test
-    void theLastThatWentDownIsLostAndTwoPeopleForceTheNextOne() {
-        stop(systemdMaster(1), systemdMaster(2), systemdMaster(3));
-        systemd.fault("os-m3", "unreachable", Map.of());
-        Run run = runOnSystemd();
-
-        assertThat(run.shown("Task_DecideRabbitMq", "rabbit").asText())
-                .contains("It would go to os-m2", "os-m3 does not say whether its broker runs");
-        run.decide("operator", "Task_DecideRabbitMq", "force_boot");
-        assertThat(run.shown("approver", "Task_ConfirmForce", "force").asText()).contains("os-m2", "is lost");
-        run.decide("approver", "Task_ConfirmForce", "refuse");
-        run.decide("operator", "Task_DecideRabbitMq", "force_boot");
-        assertThat(systemd.effects("broker boot forced")).isEmpty();
-        run.decide("approver", "Task_ConfirmForce", "confirm");
-
-        // the other two brokers run, and the state of the lost one is still unknown
-        run.decide("operator", "Task_DecideRabbitMq", "skip");
-        assertThat(outcome(run)).isEqualTo("skipped");
-        assertThat(systemd.effects("broker boot forced"))
-                .extracting(LabHosts.Effect::node)
-                .containsExactly("os-m2");
-        assertThat(look(List.of(systemdMaster(2), systemdMaster(1)))).allMatch(Broker::runs);
-        assertThat(notes(run)).anyMatch(note -> note.startsWith("os-m2: the boot of RabbitMQ was forced"));
-    }
-
-    @Test
-    void aForcedBootThatRabbitMqRefusesIsAFailureLikeAnyOther() {
-        breakBrokers(1, 2, 3);
-        Run run = run();
-        force(run);
-
-        run.assertThatFailure().hasReason(BOOT_NOT_FORCED).isOn("ovs-m3").mentions("force_boot", "3.4");
-        run.decide("operator", "Task_ResolveFailure", "retry");
-        force(run);
-        run.decide("operator", "Task_ResolveFailure", "skip");
-
-        assertThat(outcome(run)).isEqualTo("skipped");
-    }
-
-    @Test
-    void afterAFailureTheRunMayBeAbandoned() {
-        breakBrokers(1, 2, 3);
-        Run run = run();
-        force(run);
-
-        run.decide("operator", "Task_ResolveFailure", "abandon");
-
-        assertThat(outcome(run)).isEqualTo("abandoned");
-    }
-
     private static String outcome(Run run) {
         run.end();
         return run.variable("rabbitOutcome");
-    }
-
-    private static void force(Run run) {
-        run.decide("operator", "Task_DecideRabbitMq", "force_boot");
-        run.decide("approver", "Task_ConfirmForce", "confirm");
     }
 }

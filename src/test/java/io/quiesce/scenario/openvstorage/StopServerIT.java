@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
-import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.util.List;
@@ -48,22 +47,6 @@ class StopServerIT extends ScenarioIT {
         assertThat(second.variable("keptOnline")).contains("Without ovs-m2, 1 of 3 members", "at least 2");
         assertThat(hosts.off()).containsExactly("ovs-m3");
         assertThat(stoppedMachines()).as("nothing was touched").doesNotContain("mail01");
-    }
-
-    @Tag("ci")
-    @Test
-    void aServerComesBackByOneClickWithWhatRanThere() {
-        Run stop = approvedRun("ovs-e1");
-        assertThat(stop.end()).isEqualTo("End_ServerIsOff");
-        assertThat(stoppedMachines()).isNotEmpty();
-
-        Run back = stop.next("open-vstorage-restart");
-        back.approve();
-
-        assertThat(back.end()).isEqualTo("End_EnvironmentIsBack");
-        assertThat(hosts.off()).isEmpty();
-        assertThat(hosts.effects("vm started").stream().map(Effect::object))
-                .containsExactlyInAnyOrderElementsOf(stoppedMachines());
     }
 
     @Tag("ci")
