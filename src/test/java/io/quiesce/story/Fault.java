@@ -9,7 +9,14 @@ enum Fault {
     IGNORES_SHUTDOWN,
     /** The node leaves the network and keeps its power. */
     HANGS_IN_SHUTDOWN,
+    /** The node gets power and never answers. */
+    HANGS_IN_BOOT,
     BMC_DEAD,
+    BMC_REFUSES_LOGIN,
+    /** The BMC accepts the request, and the power stays off. */
+    IGNORES_POWER_ON,
+    /** The BMC shows no UUID, so only a change of power can prove whose it is. */
+    BMC_WITHOUT_UUID,
     /** The clock is five minutes ahead, which adds a finding to a plan. */
     CLOCK_SKEW,
     APPLICATION_DOES_NOT_STOP,
@@ -38,6 +45,14 @@ enum Fault {
     HALTED_VOLUME,
     /** The node's member of the Arakoon cluster voldrv does not answer. */
     ARAKOON_DOWN,
+    /** The guests of the node are off again right after their start. */
+    DYING_GUESTS,
+    VPOOL_NOT_MOUNTED,
+    /** The node's volumedriver came up before the backend. Its volume stays stopped until it is restarted. */
+    STOPPED_VOLUME,
+    RABBITMQCTL_HANGS,
+    /** RabbitMQ is older than 3.4. */
+    NO_FORCE_BOOT,
 
     // VxVM
 
@@ -47,6 +62,14 @@ enum Fault {
     JOURNAL_HELD,
     /** The program rman has a file open in /data. */
     MOUNT_HELD,
+    /** The mount of /data is locked with the key backup. */
+    MOUNT_LOCKED,
+    /** The service group oradb accepts a request to stop, and goes on running. */
+    GROUP_DOES_NOT_STOP,
+    /** The master refuses to hand its role over. */
+    MASTER_BUSY,
+    /** The node reports that I/O fencing is in progress. */
+    FENCING,
     /** The kernel has the volume journal open, so no process is to blame. */
     KERNEL_OPENER,
     /** The program dd opens the volume journal just as the node begins to leave. */
@@ -63,6 +86,8 @@ enum Fault {
     REFUSES_TO_LEAVE,
     /** The volume journal is resynchronised once the other node is out. */
     RESYNC,
+    /** Like {@link #RESYNC}, with a task that gains a percent in ten minutes. */
+    SLOW_RESYNC,
     /** Like {@link #RESYNC}, but over before any probe sees it. Only the counters of vxstat show it. */
     BRIEF_RESYNC,
     /** The members turn the node away because of a recovery, which passes with time. */
