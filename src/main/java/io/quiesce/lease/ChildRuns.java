@@ -19,6 +19,9 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ChildRuns {
 
+    /** A subquery for the ids of all children. Lists and counts leave them out, because a series is one run. */
+    public static final String IDS = "(select child_id from child_run where child_id is not null)";
+
     /** A lock in the state {@code unknown} waits for an administrator: the clean-up is over. */
     private static final String SELECT =
             """
@@ -74,6 +77,13 @@ public final class ChildRuns {
 
     public Optional<ChildRun> of(String parentId, String turn) {
         return select("c.parent_id = ? and c.turn = ?", parentId, turn).optional();
+    }
+
+    /** Returns the ids of the children that work for real, and have not reached their end. */
+    public List<String> activeIds(String parentId) {
+        return select("c.parent_id = ? and c.planned_id is not null and c.ended_at is null", parentId).list().stream()
+                .map(ChildRun::id)
+                .toList();
     }
 
     /** Returns the children in the order of their starts. */

@@ -1,5 +1,6 @@
 package io.quiesce.metrics;
 
+import io.quiesce.lease.ChildRuns;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,8 +33,10 @@ final class CountQueries {
                         else coalesce(E.BUSINESS_KEY_, '') end as CLUSTER_
                 from ACT_RU_EXECUTION E
                 join ACT_RE_PROCDEF D on D.ID_ = E.PROC_DEF_ID_
-                where E.ID_ = E.ROOT_PROC_INST_ID_ and E.ID_ not in (select root_id from read_only_run)) R
-            group by KEY_, CLUSTER_""";
+                where E.ID_ = E.ROOT_PROC_INST_ID_ and E.ID_ not in (select root_id from read_only_run)
+                    and E.ID_ not in %s) R
+            group by KEY_, CLUSTER_"""
+                    .formatted(ChildRuns.IDS);
 
     private static final String WORKING = "select count(*) from work where state = 'RUNNING'";
 

@@ -61,12 +61,16 @@ final class MatterRows {
     }
 
     /**
-     * Records the end of a run in the caller's transaction, unless it is read-only. A second call changes nothing and
-     * does not throw.
+     * Records the end of a run in the caller's transaction, unless it is read-only, or a child whose series tells of
+     * its own end. A second call changes nothing and does not throw.
      */
     void recordEnd(String run, Instant now) {
-        String readOnly = "select count(*) from read_only_run where root_id = ?";
-        if (of(run).isEmpty() && jdbc.sql(readOnly).param(run).query(Long.class).single() == 0) {
+        String silent =
+                """
+                select (select count(*) from read_only_run where root_id = :run)
+                    + (select count(*) from child_run where child_id = :run)""";
+        if (of(run).isEmpty()
+                && jdbc.sql(silent).param("run", run).query(Long.class).single() == 0) {
             insert(NoticeKind.END, run, run, now, now, now);
         }
     }

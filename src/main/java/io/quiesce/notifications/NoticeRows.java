@@ -133,14 +133,22 @@ final class NoticeRows {
         return groups(sql, matter.no());
     }
 
-    /** Returns the groups that were sent any notice about this run, successfully or not. */
+    /** Returns the groups that were sent any notice about this run or its children, successfully or not. */
     Set<String> toldGroups(String run) {
-        return groups("select distinct to_groups from notice where root_id = ? and tries > 0", run);
+        String sql =
+                """
+                select to_groups from notice where root_id = ? and tries > 0
+                union select to_groups from child_run join notice on root_id = child_id where parent_id = ? and tries > 0""";
+        return groups(sql, run, run);
     }
 
-    private Set<String> groups(String query, Object key) {
+    private Set<String> groups(String query, Object... keys) {
         Set<String> groups = new TreeSet<>();
-        jdbc.sql(query).param(key).query(String.class).list().forEach(each -> groups.addAll(List.of(each.split(","))));
+        jdbc.sql(query)
+                .params(keys)
+                .query(String.class)
+                .list()
+                .forEach(each -> groups.addAll(List.of(each.split(","))));
         return groups;
     }
 

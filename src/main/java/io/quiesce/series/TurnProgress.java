@@ -34,6 +34,11 @@ public record TurnProgress(
         return childKey(name(), attempt);
     }
 
+    /** Returns the name of the turn that a child works on, or has planned. */
+    public static String nameOf(ChildRun child) {
+        return child.turn().split("/", 3)[2];
+    }
+
     static String childKey(String name, int attempt) {
         return "run/%d/%s".formatted(attempt, name);
     }

@@ -3,6 +3,7 @@
 
 import { byId, element, fillIfChanged, setHeadline, setText, show, showText } from './elements.js';
 import { countsByPresence, showNodes } from './nodes.js';
+import { seriesLines } from './series.js';
 import { statusSign } from './signs.js';
 import { urlOf } from './source.js';
 import { start } from './starting.js';
@@ -23,8 +24,10 @@ export function showAnswer(live, { checkNow, planFacts }) {
   showText(byId('todo'), answer.todo);
   setText(byId('span'), ` at ${shortTime(run.started)}`);
   byId('answer').className = `q-answer q-tone-${answer.tone}`;
-  document.title = live.tasks.length > 0 ? `(?) ${title}` : title;
-  fillIfChanged(byId('why'), [cluster, plan, run.ended], () => planFacts ?? why(live, checkNow));
+  document.title = live.tasks.length > 0 || live.series?.current?.asks ? `(?) ${title}` : title;
+  const lines = seriesLines(live);
+  fillIfChanged(byId('why'), [cluster, plan, run.ended, lines.map(line => line.textContent)],
+    () => planFacts ?? [...why(live, checkNow), ...lines]);
   fillIfChanged(byId('cautions'), cluster.cautions, () => cluster.cautions.filter(isOpen)
     .map(({ text }) => element('p', { class: 'q-caution' }, statusSign('warning', true), element('strong', { text }))));
   fillIfChanged(byId('next'), cluster.button, () => (cluster.button ? [mainButton(cluster.button)] : []));
@@ -36,7 +39,7 @@ export function showAnswer(live, { checkNow, planFacts }) {
 }
 
 // An abort is recorded as a decision without a task of the diagram.
-export const isAbort = ({ task, taskName, choice }) => choice === 'abort' && task === taskName;
+const isAbort = ({ task, taskName, choice }) => choice === 'abort' && task === taskName;
 
 const isOpen = caution => caution.kind === 'WARNING' && !caution.clearedAt;
 

@@ -3,6 +3,7 @@
 
 import { rowSentence } from './checks.js';
 import { element, fillIfChanged, showText } from './elements.js';
+import { approvalSentence, hasOrder } from './order.js';
 import { abridged, isBlocked, planFacts, planOrigin, warningsOf } from './plan.js';
 import { counted } from './words.js';
 
@@ -75,8 +76,9 @@ export class Approval {
     }) : null;
   }
 
-  cost({ value, cost = '' }) {
+  cost({ value, cost: ofForm = '' }) {
     const { drainLimit } = this.view;
+    const cost = value === 'approve' && hasOrder(this.live.series) ? approvalSentence(this.live.series) : ofForm;
     return value === 'approve' && drainLimit
       ? `${cost} You are asked again if something fails, or if a wait takes longer than ${drainLimit}.`
       : cost;

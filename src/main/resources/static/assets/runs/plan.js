@@ -4,6 +4,7 @@
 import { checkRows, rowSentence } from './checks.js';
 import { element } from './elements.js';
 import { nodeCells } from './nodes.js';
+import { hasOrder, orderCells, paceSentences, scopeSentence } from './order.js';
 import { STATUS_WORDS, statusSign } from './signs.js';
 import { loadStyle } from './vendored.js';
 import { age, capitalized, counted, listed, shortTime } from './words.js';
@@ -35,8 +36,10 @@ export const warningsOf = (view, live) =>
 export function planFacts(view, live) {
   const verdict = (applies, className, label, text) =>
     applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
+  // The stored plan has the order of a series in words. Here it has a section.
+  const others = hasOrder(live.series) ? scopeSentence(live.series) : view.others;
   return [
-    ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), view.others, view.from])
+    ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), others, view.from])
       .filter(Boolean).map(text => element('p', { text: /[.!?\u2026]$/.test(text) ? text : `${text}.` })),
     verdict(view.agreedBy, 'plan-consent', `This is not the plan that ${view.agreedBy} approved.`,
       'That plan was old, so the cluster was checked again, and something has changed.'),
@@ -219,7 +222,10 @@ class PlanLists {
   }
 
   nodes() {
-    const { nodes, cluster: { state } } = this.live;
+    const { nodes, series, cluster: { state } } = this.live;
+    if (hasOrder(series)) {
+      return this.section('nodes', 'Order', [paceSentences(series)], orderCells(series));
+    }
     if (nodes.length === 0) {
       return null;
     }
@@ -241,7 +247,7 @@ class PlanLists {
     const content = element('div', {}, rows.length > 0 ? list(rows) : null, past.length === 0 ? null
       : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`,
         list(past)));
-    return this.section('steps', 'Plan', [summary], content,
+    return this.section('steps', hasOrder(this.live.series) ? 'On each node' : 'Plan', [summary], content,
       steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
   }
 

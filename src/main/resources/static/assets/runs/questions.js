@@ -41,7 +41,9 @@ export class Questions {
   async refresh() {
     try {
       const open = await fetchJson(this.source.address('questions'));
-      this.live = open.some(question => question.plan) ? await this.source.live({ commands: 0 }) : null;
+      // On the page of a series, the plan may be that of a node's run.
+      const withPlan = open.find(question => question.plan);
+      this.live = withPlan ? await new RunSource(withPlan.run).live({ commands: 0 }) : null;
       this.update(open.filter(question => this.only === null || question.task === this.only));
       this.showTrouble(null);
     } catch (error) {
@@ -173,10 +175,13 @@ class Question {
   showAdvice() {
     const { question } = this;
     const who = question.groups.length > 0 ? `Any ${question.groups.join(' or ')} may answer.` : '';
+    const ofChild = question.node && element('p', {}, 'The series waits for ',
+      element('a', { href: new RunSource(question.run).address(), text: `the run of ${question.node}` }), '.');
     const remarks = [question.whyNot, ageSentence(question), question.person && `${question.person} has it open.`];
     this.advice.replaceChildren(
       element('h3', { text: 'What to do now' }),
       ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: instruction(question) }))]),
+      ...(ofChild ? [ofChild] : []),
       element('p', { class: 'ask-hint', text: [who, ...remarks].filter(Boolean).join(' ') }));
   }
 

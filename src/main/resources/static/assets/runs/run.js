@@ -1,6 +1,6 @@
 // Keeps the page of a run up to date. The same script shows the record of a run, which needs no server.
 
-import { isAbort, showAnswer } from './answer.js';
+import { showAnswer } from './answer.js';
 import { CommandList } from './commands.js';
 import { RunDiagram } from './diagram.js';
 import { DrainView } from './drain.js';
@@ -9,6 +9,7 @@ import { lazyDetails } from './folded.js';
 import { NodeGrid, nodesOf, stepsOf } from './grid.js';
 import { namesByPresence } from './nodes.js';
 import { planFacts, planFingerprint, planLists } from './plan.js';
+import { runLink, SeriesPanel } from './series.js';
 import { renderValue } from './shown.js';
 import { PORTION, RecordSource, RunSource } from './source.js';
 import { start } from './starting.js';
@@ -20,6 +21,13 @@ const TYPING_PAUSE_MILLIS = 300;
 const STATE_POLL_MILLIS = 15000;
 const LATEST_COMMANDS = 4;
 
+// The decisions that are made on this page, and not at a task.
+const ON_THIS_PAGE = 'the page of the run';
+const ACTIONS = {
+  abort: 'aborted the run', pause: 'asked for a pause', resume: 'withdrew the request for a pause', skip: 'skipped a node',
+  requeue: 'requeued a node',
+};
+
 const page = document.getElementById('run');
 const source = byId('record')
   ? new RecordSource(JSON.parse(byId('record').textContent))
@@ -29,6 +37,7 @@ const commands = new CommandList(byId('commands'), source);
 const latestCommands = new CommandList(byId('latest-commands'), source);
 const drains = new DrainView(byId('drain-section'), source, showTrouble);
 const steps = new Steps(byId('steps'), source);
+const series = new SeriesPanel(byId('series'), source);
 const times = new Times(byId('times'), source);
 const grid = new NodeGrid(byId('grid'), (node, step) => {
   search.elements.node.value = node;
@@ -60,6 +69,7 @@ async function showRun(live) {
   show(byId('trouble'), false);
   showAnswer(live, { checkNow: source.isRecord ? null : checkNow, planFacts: await showPlan(live) });
   unfoldWhatMatters(live, before);
+  series.update(live);
   setText(byId('ended-label'), live.run.ended ? 'Ended' : 'So far');
   showDuration();
   if (source.isRecord) {
@@ -117,8 +127,10 @@ function unfoldWhatMatters(live, before) {
   const isAboutPlan = run => Boolean(run.plan) && (!source.isRecord || run.run.state === 'planned');
   const isDraining = ({ run, drain }) => !run.ended && drain?.left > 0;
   page.classList.toggle('q-about-plan', isAboutPlan(live));
-  if (!before || isAboutPlan(before) !== isAboutPlan(live)) {
-    byId('course').open = !isAboutPlan(live);
+  page.classList.toggle('q-of-series', Boolean(live.series?.begun));
+  const isFolded = run => isAboutPlan(run) || (Boolean(run.series?.begun) && !source.isRecord);
+  if (!before || isFolded(before) !== isFolded(live)) {
+    byId('course').open = !isFolded(live);
   }
   if (!before || isDraining(before) !== isDraining(live)) {
     byId('drain-section').open = isDraining(live);
@@ -149,12 +161,12 @@ async function showCommands(live) {
   }
 }
 
-function showAbort({ run, nodes, noAbort }) {
+function showAbort({ run, nodes, noAbort, series: ofSeries }) {
   showText(byId('no-abort'), noAbort);
   if (byId('abort')) {
     show(byId('abort'), !run.ended && !noAbort);
     setText(byId('abort-nodes'), `Nodes as they were seen last. ${namesByPresence(nodes)}`);
-    show(byId('abort-nodes'), nodes.length > 0);
+    show(byId('abort-nodes'), nodes.length > 0 && !ofSeries);
     if (run.ended) {
       byId('abort-dialog').close();
     }
@@ -197,17 +209,24 @@ function addressee({ assignee, groups }) {
   return groups.length > 0 ? `for ${groups.join(' or ')}` : '';
 }
 
-function showDecisions({ decisions, decisionCount }) {
+// A series also lists the decisions in the runs of its nodes.
+function showDecisions({ decisions: own, decisionCount, series: ofSeries }) {
+  const ofChildren = (ofSeries?.decisions ?? [])
+    .map(({ run, decision }) => ({ ...decision, child: ofSeries.children.find(each => each.run === run) }))
+    .filter(({ child }) => child);
+  const decisions = [...own, ...ofChildren].sort((one, other) => other.no - one.no);
+  const action = ({ task, choice }) => task === ON_THIS_PAGE && ACTIONS[choice];
   show(byId('decisions-section'), decisions.length > 0);
-  setText(byId('decision-count'), truncationNote(decisions, decisionCount));
+  setText(byId('decision-count'), truncationNote(own, decisionCount));
   const answered = ({ label, taskName }) => ['chose ', element('strong', { text: label }), ` at ${taskName}`];
   syncChildren(byId('decisions'), decisions, decision => decision.no, decision => element('li', {},
     element('time', { class: 'q-small', datetime: decision.at, title: moment(decision.at), text: shortTime(decision.at) }),
     element('strong', { text: decision.person }),
     element('p', {},
-      ...(isAbort(decision) ? ['aborted the run'] : answered(decision)),
+      ...(action(decision) ? [action(decision)] : answered(decision)),
+      ...(decision.child ? [' on ', runLink(source, decision.child.run, decision.child.turn)] : []),
       decision.comment ? `: \u201c${decision.comment}\u201d` : '.'),
-    isAbort(decision) ? null : lazyDetails('What was shown', source,
+    action(decision) || decision.child ? null : lazyDetails('What was shown', source,
       async () => renderValue(await source.shownValues(decision.no)), { atOnce: true })));
 }
 
@@ -311,17 +330,17 @@ function showTrouble(error) {
     : `What is shown may be out of date: ${error.message}. Trying again.`);
 }
 
-// Wires a button to a dialog that asks for a reason before it acts.
+// Wires a dialog that asks for a reason before it acts, and the button of the same name if there is one.
 function wireReasonDialog(action, onDone = () => {}) {
   const dialog = byId(`${action}-dialog`);
   const refused = byId(`${action}-refused`);
-  byId(action).addEventListener('click', () => dialog.showModal());
+  byId(action)?.addEventListener('click', () => dialog.showModal());
   byId(`${action}-cancel`).addEventListener('click', () => dialog.close());
   byId(`${action}-form`).addEventListener('submit', async event => {
     event.preventDefault();
     show(refused, false);
     try {
-      await source.post([action], { reason: byId(`${action}-reason`).value });
+      await source.post([action], { ...Object.fromEntries(new FormData(event.target)), reason: byId(`${action}-reason`).value });
       dialog.close();
       onDone();
     } catch (error) {
@@ -332,6 +351,9 @@ function wireReasonDialog(action, onDone = () => {}) {
 
 if (byId('abort')) {
   wireReasonDialog('abort');
+}
+if (byId('skip-dialog')) {
+  wireReasonDialog('skip', () => byId('skip-form').reset());
 }
 if (byId('give-back')) {
   wireReasonDialog('give-back', () => show(byId('kept'), false));
@@ -354,6 +376,7 @@ setInterval(() => {
   if (latest && !latest.run.ended && !source.isRecord && !document.hidden) {
     showDuration();
     commands.tick();
+    series.tick();
     times.update(latest);
     steps.update(latest);
   }

@@ -83,6 +83,15 @@ export function duration(millis) {
   return minutes < 120 ? `${minutes} min ${seconds % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
+// Whole seconds, or whole minutes from two minutes on.
+export function roughly(millis) {
+  const minutes = Math.round(millis / 60000);
+  if (millis < 120000) {
+    return `${Math.round(millis / 1000)} s`;
+  }
+  return minutes < 120 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
 export function bytes(count) {
   if (count < 1024) {
     return `${count} B`;

@@ -18,6 +18,7 @@ class StylesheetTest {
                 "src/main/resources/static/assets/runs/bar.css",
                 "src/main/resources/static/assets/runs/camunda.css",
                 "src/main/resources/static/assets/runs/run.css",
+                "src/main/resources/static/assets/runs/series.css",
                 "src/main/resources/static/assets/runs/print.css"
             })
     void readsTheSameInEveryCharset(String file) throws IOException {

@@ -111,7 +111,7 @@ public final class RunAbort implements RunAborts {
     }
 
     /** Returns the stripped reason. Refuses one that is missing or too long. */
-    static String requireReason(@Nullable String given, String ifMissing) {
+    public static String requireReason(@Nullable String given, String ifMissing) {
         if (given == null || given.isBlank()) {
             throw RunRefused.wrong(ifMissing);
         }

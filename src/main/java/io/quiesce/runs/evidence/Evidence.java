@@ -23,6 +23,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -299,15 +300,53 @@ public final class Evidence {
                         order by no desc fetch first %s rows only"""
                                 .formatted(atMost))
                 .param(runId)
-                .query((row, index) -> new ListedDecision(
-                        row.getLong("no"),
-                        row.getTimestamp("decided_at").toInstant(),
-                        row.getString("task"),
-                        names.apply(row.getString("task")),
-                        row.getString("person"),
-                        row.getString("choice"),
-                        row.getString("label"),
-                        row.getString("comment_text")))
+                .query((row, index) -> decision(row, names))
+                .list();
+    }
+
+    /** Returns the latest decisions in the children of a series, the newest first. A standing approval has no task. */
+    public List<ChildDecision> decisionsOfChildren(String runId, int atMost, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select root_id, no, decided_at, task, person, choice, comment_text,
+                            coalesce(nullif(choice_label, ''), choice) as label
+                        from child_run k join decision d on d.root_id = k.child_id
+                        where k.parent_id = ?
+                            and (d.task_id = '' or exists (select 1 from ACT_HI_TASKINST t where t.ID_ = d.task_id))
+                        order by no desc fetch first %s rows only"""
+                                .formatted(atMost))
+                .param(runId)
+                .query((row, index) -> new ChildDecision(row.getString("root_id"), decision(row, names)))
+                .list();
+    }
+
+    private static ListedDecision decision(ResultSet row, UnaryOperator<String> names) throws SQLException {
+        return new ListedDecision(
+                row.getLong("no"),
+                row.getTimestamp("decided_at").toInstant(),
+                row.getString("task"),
+                names.apply(row.getString("task")),
+                row.getString("person"),
+                row.getString("choice"),
+                row.getString("label"),
+                row.getString("comment_text"));
+    }
+
+    /** Returns the changes that the children of a series have sent, the newest first. */
+    public List<ChildChange> changesOfChildren(String runId, UnaryOperator<String> names) {
+        return jdbc.sql(
+                        """
+                        select c.root_id, min(c.sent_at), c.node, c.step, max(c.sentence)
+                        from child_run k join command c on c.root_id = k.child_id
+                        where k.parent_id = ? and k.planned_id is not null and %s
+                        group by c.root_id, c.work_id, c.node, c.step order by min(c.no) desc"""
+                                .formatted(ACTS))
+                .param(runId)
+                .query((row, index) -> new ChildChange(
+                        row.getString(1),
+                        row.getTimestamp(2).toInstant(),
+                        row.getString(3),
+                        Objects.requireNonNullElse(row.getString(5), names.apply(row.getString(4)))))
                 .list();
     }
 

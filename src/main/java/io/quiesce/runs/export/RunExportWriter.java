@@ -38,6 +38,7 @@ public final class RunExportWriter {
         Context values = new Context(Locale.ROOT);
         values.setVariable("run", record.run().run());
         values.setVariable("answer", record.run().answer());
+        values.setVariable("partOf", record.run().partOf());
         values.setVariable("record", record);
         values.setVariable("parts", SelfContained.runPage());
         values.setVariable("place", place);

@@ -52,6 +52,7 @@ record SelfContained(List<String> libraries, String script, String style, String
                         "runs/answer.css",
                         "runs/signs.css",
                         "runs/plan.css",
+                        "runs/series.css",
                         "runs/print.css")
                 .map(SelfContained::asset)
                 .collect(Collectors.joining("\n"));

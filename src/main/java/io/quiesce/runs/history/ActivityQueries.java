@@ -5,12 +5,14 @@ import io.quiesce.runs.evidence.SpanKind;
 import io.quiesce.runs.evidence.TimelineSpan;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.camunda.bpm.engine.history.HistoricProcessInstance;
 import org.jspecify.annotations.Nullable;
@@ -260,6 +262,24 @@ public final class ActivityQueries {
                 times,
                 row.getLong(10),
                 row.getLong(9) == times);
+    }
+
+    /** Returns when the wait that an active run is in has a person asked; empty if it is in none with a drawn timeout. */
+    public Optional<Instant> timeoutOfWait(String runId) {
+        String sql =
+                """
+                select J.DUEDATE_ from ACT_RU_JOB J join ACT_RU_JOBDEF D on D.ID_ = J.JOB_DEF_ID_
+                where D.ACT_ID_ = 'Timer_DrainLimit' and J.DUEDATE_ is not null and J.PROCESS_INSTANCE_ID_ in %s
+                order by J.DUEDATE_ fetch first 1 rows only"""
+                        .formatted(INSTANCES);
+        return jdbc.sql(sql)
+                .param("root", runId)
+                .query((row, index) -> row.getTimestamp(1).toInstant())
+                .optional();
+    }
+
+    public boolean hasIncident(String runId) {
+        return !incidents(runId).isEmpty();
     }
 
     /** Whether the run's own process waits for a message just now. */

@@ -32,12 +32,14 @@ record Aftermath(
     /**
      * @param next the runbook that the end event names, unless later runs have superseded it
      * @param again the same runbook once more
+     * @param remaining a new series for the nodes that this one has left
      * @param rejected whether the run ended because its plan was rejected
      */
     record Offers(
             Function<Remedy, Optional<StartButton>> remedies,
             Optional<StartButton> next,
             Optional<StartButton> again,
+            Optional<StartButton> remaining,
             boolean rejected) {}
 
     ClusterView view(List<Caution> cautions) {
@@ -78,7 +80,10 @@ record Aftermath(
     }
 
     private Optional<StartButton> button(Optional<ClusterState> present) {
-        return present.flatMap(this::remedy).or(() -> next(present)).or(() -> again().filter(any -> offers.rejected()));
+        return present.flatMap(this::remedy)
+                .or(() -> next(present))
+                .or(offers::remaining)
+                .or(() -> again().filter(any -> offers.rejected()));
     }
 
     private Optional<StartButton> remedy(ClusterState state) {
@@ -96,8 +101,9 @@ record Aftermath(
         return offers.next().filter(any -> isNeeded);
     }
 
+    /** Repeating a series would take the nodes that are done once more. */
     private Optional<StartButton> again() {
-        return offers.again().filter(any -> isLast && tone == Tone.bad);
+        return offers.remaining().or(() -> offers.again().filter(any -> isLast && tone == Tone.bad));
     }
 
     private List<StartButton> others(Optional<StartButton> button, Optional<ClusterState> present) {

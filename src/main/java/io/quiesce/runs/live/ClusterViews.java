@@ -4,6 +4,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Caution;
+import io.quiesce.runs.control.RemainingNodes;
 import io.quiesce.runs.control.RepeatedRun;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.RunFacts;
@@ -28,6 +29,7 @@ final class ClusterViews {
     private final StartButtons buttons;
     private final LastRuns lastRuns;
     private final RepeatedRun again;
+    private final RemainingNodes remaining;
 
     ClusterViews(
             Inventory inventory,
@@ -36,7 +38,8 @@ final class ClusterViews {
             Leases leases,
             StartButtons buttons,
             LastRuns lastRuns,
-            RepeatedRun again) {
+            RepeatedRun again,
+            RemainingNodes remaining) {
         this.inventory = inventory;
         this.status = status;
         this.cautions = cautions;
@@ -44,6 +47,7 @@ final class ClusterViews {
         this.buttons = buttons;
         this.lastRuns = lastRuns;
         this.again = again;
+        this.remaining = remaining;
     }
 
     /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
@@ -80,6 +84,7 @@ final class ClusterViews {
                 remedy -> buttons.of(run.cluster(), remedy, ends.runbooks()).map(button -> button.after(run.id())),
                 buttons.next(run, ends).filter(any -> lastRuns.determinesState(run)),
                 again.button(run),
+                remaining.button(run),
                 again.isRejected(run));
         Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);

@@ -12,6 +12,7 @@ import io.quiesce.runs.evidence.TimelineSpan;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunInstance;
+import io.quiesce.runs.series.SeriesView;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param answer the summary at the top of the page
  * @param cluster the state of the cluster and what to start next; empty while the run is at work
  * @param plan the answer of the plan; null unless the run waits for its approval or was plan-only
+ * @param series null unless the run is a series that has listed its turns
+ * @param partOf the id of the series that has started the run; usually null
  * @param nodes the last known state of the cluster's nodes; empty if that is no longer how the run left them
  * @param ahead the remaining work for each node; empty if the run has ended or its plan switches no node
  * @param instances the process instances of the run, the root first, then in the order of their start
@@ -45,6 +48,8 @@ public record LiveRun(
         RunSummary answer,
         ClusterView cluster,
         @Nullable PlanAnswer plan,
+        @Nullable SeriesView series,
+        @Nullable String partOf,
         List<NodeSeen> nodes,
         Map<String, String> ahead,
         List<RunInstance> instances,

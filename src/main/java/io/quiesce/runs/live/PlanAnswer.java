@@ -34,6 +34,11 @@ public record PlanAnswer(
         remedies = List.copyOf(remedies);
     }
 
+    /** For the child of a series. The series keeps the cluster lock, so no other run could start. */
+    PlanAnswer withoutButtons() {
+        return new PlanAnswer(blocked, headline, madeAt, powersOff, powersOn, List.of(), null);
+    }
+
     Optional<StartButton> remedyOfBlock() {
         return remedies.stream()
                 .filter(OfferedRemedy::blocks)

@@ -5,6 +5,7 @@ import io.quiesce.runs.evidence.TimelineSpan;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunInstance;
+import io.quiesce.runs.series.SeriesView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * How far a run has come. It is read once, and several parts of a {@link LiveRun} are made from it.
  *
  * @param labels maps an activity's id to its label
+ * @param series null unless the run is a series that has listed its turns
+ * @param partOf the id of the series that has started the run; usually null
  */
 record RunProgress(
         RunFacts run,
@@ -22,7 +25,9 @@ record RunProgress(
         List<OpenTask> tasks,
         List<TimelineSpan> spans,
         List<String> drains,
-        @Nullable DrainChart latestDrain) {
+        @Nullable DrainChart latestDrain,
+        @Nullable SeriesView series,
+        @Nullable String partOf) {
 
     boolean hasIncident() {
         return instances.stream().anyMatch(instance -> !instance.incidents().isEmpty());

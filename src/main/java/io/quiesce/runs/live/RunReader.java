@@ -9,6 +9,7 @@ import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.ActivityQueries.Visited;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.series.SeriesViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class RunReader {
     private final RunSummaries summaries;
     private final ClusterNodes nodes;
     private final RunObstacles obstacles;
+    private final SeriesViews series;
     private final TransactionTemplate oneConnection;
 
     RunReader(
@@ -47,6 +49,7 @@ public final class RunReader {
             RunSummaries summaries,
             ClusterNodes nodes,
             RunObstacles obstacles,
+            SeriesViews series,
             PlatformTransactionManager transactions) {
         this.runs = runs;
         this.activityQueries = activityQueries;
@@ -54,6 +57,7 @@ public final class RunReader {
         this.summaries = summaries;
         this.nodes = nodes;
         this.obstacles = obstacles;
+        this.series = series;
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
     }
@@ -101,7 +105,7 @@ public final class RunReader {
         return Math.max(0, Math.min(commands, MAX_COMMANDS));
     }
 
-    private RunProgress progress(String runId, List<HistoricProcessInstance> instances) {
+    private RunProgress progress(String runId, List<HistoricProcessInstance> instances, int entries) {
         RunFacts run = runs.facts(instances.get(0));
         Visited visited = activityQueries.visited(runId);
         List<String> drains = evidence.drains(runId);
@@ -112,7 +116,9 @@ public final class RunReader {
                 run.isActive() ? activityQueries.tasks(runId) : List.of(),
                 activityQueries.spans(runId),
                 drains,
-                drain(runId, drains, null));
+                drain(runId, drains, null),
+                series.of(run, entries, summaries.now()).orElse(null),
+                series.parentOf(runId).orElse(null));
     }
 
     private LiveRun live(
@@ -122,7 +128,7 @@ public final class RunReader {
             @Nullable String wantedDrain,
             boolean inFull) {
         int entries = inFull ? ALL : MAX_ENTRIES;
-        RunProgress progress = progress(runId, instances);
+        RunProgress progress = progress(runId, instances, entries);
         RunFacts run = progress.run();
         KeptReason kept = obstacles.toFreeCluster(run);
         List<NodeSeen> latest = nodes.of(run.cluster());
@@ -134,6 +140,8 @@ public final class RunReader {
                 top.summary(),
                 top.cluster(),
                 top.plan(),
+                progress.series(),
+                progress.partOf(),
                 sightings,
                 run.isActive() ? nodes.workAhead(runId, sightings, progress.awaitedDrain()) : Map.of(),
                 progress.instances(),

@@ -8,6 +8,8 @@ import io.quiesce.runs.history.RunState;
 import io.quiesce.runs.history.RunbookEnd;
 import io.quiesce.runs.history.RunbookEnds;
 import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.runs.history.Tone;
+import io.quiesce.runs.series.SeriesView;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -52,7 +54,8 @@ final class RunSummaries {
                 run, progress.tasks(), progress.hasIncident(), progress.latestDrain(), progress.spans(), ends, now());
         boolean planOnly = run.state() == RunState.planned;
         if (planOnly || plans.isAskedIn(progress.tasks())) {
-            Optional<PlanAnswer> plan = plans.of(run, nodes, ends.runbooks());
+            Optional<PlanAnswer> plan = plans.of(run, nodes, ends.runbooks())
+                    .map(answer -> progress.partOf() == null ? answer : answer.withoutButtons());
             if (plan.isPresent()) {
                 ClusterView cluster = forRecord ? ClusterView.NONE : clusters.atPlan(run, plan.get());
                 return new Top(summary.about(plan.get(), planOnly, cluster.button()), cluster, plan.get());
@@ -60,7 +63,11 @@ final class RunSummaries {
         }
         Instant ended = run.ended();
         if (ended == null) {
-            return new Top(work.waitsForTurn(run.id()) ? summary.waitingForTurn() : summary, ClusterView.NONE, null);
+            SeriesView series = progress.series();
+            RunSummary shown = series != null && summary.tone() == Tone.work
+                    ? SeriesSummary.of(summary, run.cluster(), series, now())
+                    : summary;
+            return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, ClusterView.NONE, null);
         }
         ClusterView cluster =
                 forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);
@@ -69,7 +76,7 @@ final class RunSummaries {
     }
 
     /** Rounds down to ten seconds, because every change in a sentence sends onlookers a new event. */
-    private Instant now() {
+    Instant now() {
         long seconds = clock.instant().getEpochSecond();
         return Instant.ofEpochSecond(seconds - seconds % 10);
     }

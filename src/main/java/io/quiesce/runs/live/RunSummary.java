@@ -33,7 +33,7 @@ public record RunSummary(
 
     private static final String BROKEN = "%s: a step broke, and the run does not go on by itself.";
     private static final String TRY_AGAIN = "Read below what broke. Fix the cause, then choose Try again.";
-    private static final String ANSWER = "Answer below. The run stands still until somebody does.";
+    static final String ANSWER = "Answer below. The run stands still until somebody does.";
     private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
 
     private static final int MAX_NAMED = 5;
@@ -41,7 +41,7 @@ public record RunSummary(
     /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
     private static final Set<String> NOT_COUNTED = Set.of("reasons", "doubts");
 
-    private RunSummary(Tone tone, String sentence, String todo) {
+    RunSummary(Tone tone, String sentence, String todo) {
         this(tone, tone.label(), sentence, sentence, todo, null);
     }
 

@@ -76,16 +76,19 @@ public final class LongestWaits {
         return new ListHead<>(asking, more);
     }
 
-    /** The runs that wait for a person. */
+    /** The runs that wait for a person, and their series. */
     public Set<String> askingRunIds() {
-        return jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + OPEN_TASKS)
-                .query(String.class)
-                .set();
+        return runsAndParents(OPEN_TASKS);
     }
 
-    /** Returns the ids of the runs that have an incident. */
+    /** Returns the ids of the runs that have an incident, and of their series. */
     public Set<String> stuckRunIds() {
-        return jdbc.sql("select distinct E.ROOT_PROC_INST_ID_ " + INCIDENTS)
+        return runsAndParents(INCIDENTS);
+    }
+
+    private Set<String> runsAndParents(String from) {
+        String runs = "select E.ROOT_PROC_INST_ID_ " + from;
+        return jdbc.sql("%1$s union select parent_id from child_run where child_id in (%1$s)".formatted(runs))
                 .query(String.class)
                 .set();
     }

@@ -1,5 +1,6 @@
 package io.quiesce.runs.search;
 
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.evidence.CommandQuery;
@@ -21,11 +22,15 @@ final class RunConditions {
     private static final String PERSON_TOOK_PART =
             """
             (p.START_USER_ID_ = ? or p.ID_ in (select e.root_id from decision e where e.person = ?)
+                or p.ID_ in (select k.parent_id from child_run k join decision e on e.root_id = k.child_id where e.person = ?)
                 or p.ID_ in (select w.root_id from run_word w where w.word = ?))""";
 
     /** With a node, the change must have gone to that node. */
     private static final String CHANGED_SOMETHING =
-            "exists (select 1 from command c where c.root_id = p.ID_ and %s and (? = '' or c.node = ?))"
+            """
+            (exists (select 1 from command c where c.root_id = p.ID_ and %1$s and (? = '' or c.node = ?))
+                or exists (select 1 from child_run k join command c on c.root_id = k.child_id
+                    where k.parent_id = p.ID_ and %1$s and (? = '' or c.node = ?)))"""
                     .formatted(Evidence.ACTS);
 
     private static final String ENDED_IN_INTERRUPTION =
@@ -54,14 +59,18 @@ final class RunConditions {
         String person = query.value("person");
         if (!person.isEmpty()) {
             byte[] word = Words.person(person).getBytes(StandardCharsets.UTF_8);
-            add(PERSON_TOOK_PART, person, person, word);
+            add(PERSON_TOOK_PART, person, person, person, word);
         }
 
         if (CommandQuery.isChangesOnly(query.value("changed"))) {
-            add(CHANGED_SOMETHING, query.value("node"), query.value("node"));
+            String node = query.value("node");
+            add(CHANGED_SOMETHING, node, node, node, node);
         }
 
         addKind(query.value("kind"));
+        if (!query.findsChildren()) {
+            add("p.ID_ not in " + ChildRuns.IDS);
+        }
         addOutcome(query.value("outcome"), startable);
 
         query.state().ifPresent(state -> add(inState(state)));

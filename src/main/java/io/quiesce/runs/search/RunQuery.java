@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
@@ -197,6 +198,12 @@ public record RunQuery(
     /** Whether anything narrows the runs down. */
     public boolean narrows() {
         return !Set.of("sort", "page").containsAll(given.keySet());
+    }
+
+    /** A series stands for its children, unless the search is for something that only a child may have. */
+    boolean findsChildren() {
+        return value("kind").equals("all")
+                || Stream.of("text", "node", "runbook", "outcome").anyMatch(given::containsKey);
     }
 
     /** Whether a number is among the words. */

@@ -1,5 +1,6 @@
 package io.quiesce.runs.search;
 
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.runs.evidence.Evidence;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
@@ -46,12 +47,12 @@ public final class RunSearch {
                             order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as alike
                     from ACT_HI_PROCINST p
                     where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                        and p.ID_ not in (select root_id from read_only_run)
-                          and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
+                        and p.ID_ not in (select root_id from read_only_run) and p.ID_ not in %3$s
+                        and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
                 where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
             where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
             order by idle, place"""
-                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS);
+                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS, ChildRuns.IDS);
 
     private final JdbcClient jdbc;
     private final RunList runs;
@@ -117,15 +118,15 @@ public final class RunSearch {
                 : byWord.having(words, ids(query, conditions, "")).limit(atMost).toList();
     }
 
-    /** Returns the ids of the most recently ended runs, the latest first. Routine runs are left out. */
+    /** Returns the ids of the most recently ended runs, the latest first. Routine runs and children are left out. */
     public List<String> recentlyEndedIds(int atMost) {
         return jdbc.sql(
                         """
                         select p.ID_ from ACT_HI_PROCINST p
                         where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                          and p.ID_ not in (select root_id from read_only_run where routine)
+                          and p.ID_ not in (select root_id from read_only_run where routine) and p.ID_ not in %s
                         order by p.END_TIME_ desc, p.ID_ fetch first %s rows only"""
-                                .formatted(atMost))
+                                .formatted(ChildRuns.IDS, atMost))
                 .query(String.class)
                 .list();
     }

@@ -18,6 +18,7 @@ public enum Privilege {
             "auditor"),
     START("Only operators and administrators may start a run.", "operator"),
     ABORT("Only operators and administrators may abort a run.", "operator"),
+    STEER_SERIES("Only operators and administrators may pause a series or skip its nodes.", "operator"),
     RETRY("Only operators and administrators may try again what is stuck.", "operator"),
     CHECK("Only operators, approvers and administrators may check the state of a cluster.", "operator", "approver"),
     ASK_IN_ADVANCE("Only operators, approvers and administrators may ask for this.", "operator", "approver"),

@@ -2,6 +2,7 @@ package io.quiesce.runs.web;
 
 import io.quiesce.plan.Remedy;
 import io.quiesce.runs.control.NextRunStarter;
+import io.quiesce.runs.control.RemainingNodes;
 import io.quiesce.runs.control.RepeatedRun;
 import io.quiesce.runs.control.StartButton;
 import io.quiesce.runs.control.StartButtons;
@@ -29,6 +30,7 @@ final class NextRunPage {
     private final StartableRunbooks startable;
     private final LastRuns lastRuns;
     private final RepeatedRun again;
+    private final RemainingNodes remaining;
     private final StartButtons buttons;
     private final NextRunStarter starter;
 
@@ -37,12 +39,14 @@ final class NextRunPage {
             StartableRunbooks startable,
             LastRuns lastRuns,
             RepeatedRun again,
+            RemainingNodes remaining,
             StartButtons buttons,
             NextRunStarter starter) {
         this.runs = runs;
         this.startable = startable;
         this.lastRuns = lastRuns;
         this.again = again;
+        this.remaining = remaining;
         this.buttons = buttons;
         this.starter = starter;
     }
@@ -95,6 +99,19 @@ final class NextRunPage {
             requireCurrent(again.isLast(run), run);
             return starter.start(button.runbook(), again.values(runId));
         }));
+    }
+
+    /** Starts a new series for the nodes that an ended one has left. */
+    @PostMapping("/runs/{runId}/remaining")
+    String remaining(@PathVariable String runId, Visitor visitor) {
+        visitor.require(Privilege.START);
+        RunFacts run = find(runId);
+        StartButton button = remaining
+                .button(run)
+                .orElseThrow(() ->
+                        RunRefused.notNow("This run is not the latest series, is still at work, or has left no node."));
+        return toRun(starter.begunBy(button, run.cluster())
+                .orElseGet(() -> starter.start(button.runbook(), remaining.values(runId))));
     }
 
     /** Leads to the new run, or to the start form if that asks for more than the button knows. */

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A question of a run that waits for a person. Its components are the fields of the JSON response.
  *
+ * @param run the run that asks: the requested one, or its child
+ * @param node the node of that child; empty for a question of the requested run
  * @param task the task id to send with the answer
  * @param question the id of the built-in question, or the task's id in the diagram for an editor's own question
  * @param groups the groups whose members may answer
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param plan the plan that the question approves; null for other questions
  */
 record OpenQuestion(
+        String run,
+        String node,
         String task,
         String question,
         String name,
@@ -40,8 +44,11 @@ record OpenQuestion(
         List<FormField> fields,
         @Nullable QuestionPlan plan) {
 
-    OpenQuestion(OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan, boolean mayStart) {
+    OpenQuestion(
+            String run, String node, OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan, boolean mayStart) {
         this(
+                run,
+                node,
                 task.id(),
                 asked.question(),
                 task.name(),

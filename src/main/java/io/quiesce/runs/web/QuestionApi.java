@@ -1,6 +1,8 @@
 package io.quiesce.runs.web;
 
 import io.quiesce.basics.Json;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.runbooks.refusals.Refusal;
@@ -43,32 +45,41 @@ final class QuestionApi {
     private final TaskQuestions questions;
     private final PlanAtApproval plans;
     private final FormService forms;
+    private final ChildRuns children;
 
     QuestionApi(
             ActivityQueries activityQueries,
             RunList runs,
             TaskQuestions questions,
             PlanAtApproval plans,
-            FormService forms) {
+            FormService forms,
+            ChildRuns children) {
         this.activityQueries = activityQueries;
         this.runs = runs;
         this.questions = questions;
         this.plans = plans;
         this.forms = forms;
+        this.children = children;
     }
 
-    /** Returns the open questions, the oldest first. */
+    /** Returns the open questions, the oldest first. Those of a series are followed by those of its current child. */
     @GetMapping("/runs/{runId}/questions")
     List<OpenQuestion> open(@PathVariable String runId, Visitor visitor) {
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }
+        List<OpenQuestion> open = openIn(runId, "", visitor);
+        runs.facts(children.activeIds(runId)).forEach(child -> open.addAll(openIn(child.id(), child.node(), visitor)));
+        return open;
+    }
+
+    private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : activityQueries.tasks(runId)) {
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
-                    .ifPresent(question -> open.add(
-                            new OpenQuestion(task, question, plans.of(task.id()).orElse(null), visitor.mayStart())));
+                    .ifPresent(question -> open.add(new OpenQuestion(
+                            runId, node, task, question, plans.of(task.id()).orElse(null), visitor.mayStart())));
         }
         return open;
     }
@@ -89,7 +100,8 @@ final class QuestionApi {
             @RequestParam Optional<String> plan,
             @RequestBody Map<String, @Nullable Object> answer) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
-        if (!runOfTask.equals(Optional.of(runId))) {
+        Optional<String> itsSeries = runOfTask.flatMap(children::of).map(ChildRun::parentId);
+        if (!runOfTask.equals(Optional.of(runId)) && !itsSeries.equals(Optional.of(runId))) {
             throw RunRefused.unknown("question in this run", taskId);
         }
         plan.ifPresent(read -> requireSamePlan(taskId, read));

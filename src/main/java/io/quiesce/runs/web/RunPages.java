@@ -49,6 +49,8 @@ final class RunPages {
         model.addAttribute("missing", runs.deletedPhases(runId));
         model.addAttribute("hasPlan", plans.exists(runId));
         model.addAttribute("answer", live.answer());
+        model.addAttribute("partOf", live.partOf());
+        model.addAttribute("maySteer", visitor.has(Privilege.STEER_SERIES));
         model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
         model.addAttribute(
                 "mayCheck",

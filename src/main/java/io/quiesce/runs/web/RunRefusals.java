@@ -23,6 +23,7 @@ import org.springframework.web.servlet.HandlerMapping;
             ClusterApi.class,
             ReadinessApi.class,
             RunControlApi.class,
+            SeriesApi.class,
             RunDownloads.class,
             QuestionApi.class,
             NoticeApi.class,

@@ -57,14 +57,27 @@ class AftermathTest {
         return new ClusterState("ceph", "status", ENDED.plusSeconds(secondsAfterEnd), List.of(results));
     }
 
+    private Optional<StartButton> remaining = Optional.empty();
+
     private ClusterView view(@Nullable ClusterState latest) {
         var states = new Aftermath.States(Optional.ofNullable(latest), afterRun, checking);
         var offers = new Aftermath.Offers(
                 remedy -> Optional.of(button(remedy.runbook(), String.valueOf(remedy.node()))),
                 Optional.of(OF_END),
                 Optional.of(AGAIN),
+                remaining,
                 false);
         return new Aftermath("run", ENDED, tone, isLast, heldBy, states, offers).view(List.of());
+    }
+
+    @Test
+    void aSeriesOffersItsRemainingNodesAfterTheRemedyAndIsNotRepeated() {
+        StartButton rest = button("rolling", "");
+        remaining = Optional.of(rest);
+
+        assertThat(view(state(1, off("ce-1"))).others()).containsExactly(rest);
+        assertThat(view(state(1, result(CheckStatus.OK))).button()).isEqualTo(rest);
+        assertThat(view(state(1, result(CheckStatus.OK))).others()).isEmpty();
     }
 
     @Test

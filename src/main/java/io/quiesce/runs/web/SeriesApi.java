@@ -1,0 +1,88 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.runs.control.RunAbort;
+import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.RunSentences;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.runs.web.RunControlApi.ControlReceipt;
+import io.quiesce.series.SeriesControl;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The JSON API for steering a series at work. */
+@RestController
+final class SeriesApi {
+
+    private static final int MAX_NAME = 255;
+
+    private final SeriesControl control;
+    private final RunList runs;
+
+    SeriesApi(SeriesControl control, RunList runs) {
+        this.control = control;
+        this.runs = runs;
+    }
+
+    /** @param node the name of a node, or of a batch */
+    record TurnBody(@Nullable String node, @Nullable String reason) {
+
+        String turn() {
+            if (node == null || node.isBlank()) {
+                throw RunRefused.wrong(RunSentences.NEEDS_NODE);
+            }
+            if (node.length() > MAX_NAME) {
+                throw RunRefused.wrong(RunSentences.tooLong("node", node.length(), "characters", MAX_NAME));
+            }
+            return node;
+        }
+    }
+
+    @PostMapping("/runs/{runId}/pause")
+    ControlReceipt pause(@PathVariable String runId, Visitor visitor) {
+        String person = permitted(runId, visitor);
+        return receipt(runId, control.pause(runId, person), "The series pauses before its next node.");
+    }
+
+    @PostMapping("/runs/{runId}/resume")
+    ControlReceipt resume(@PathVariable String runId, Visitor visitor) {
+        String person = permitted(runId, visitor);
+        return receipt(runId, control.resume(runId, person), "The request for a pause is withdrawn.");
+    }
+
+    @PostMapping(path = "/runs/{runId}/skip", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ControlReceipt skip(@PathVariable String runId, @RequestBody TurnBody body, Visitor visitor) {
+        String person = permitted(runId, visitor);
+        String turn = body.turn();
+        String reason = RunAbort.requireReason(body.reason(), RunSentences.SKIP_NEEDS_REASON);
+        return receipt(runId, control.skip(runId, turn, person, reason), turn + " is skipped.");
+    }
+
+    @PostMapping(path = "/runs/{runId}/requeue", consumes = MediaType.APPLICATION_JSON_VALUE)
+    ControlReceipt requeue(@PathVariable String runId, @RequestBody TurnBody body, Visitor visitor) {
+        String person = permitted(runId, visitor);
+        return receipt(runId, control.requeue(runId, body.turn(), person), body.turn() + " is back in the series.");
+    }
+
+    /** Returns the person, who may steer this run. */
+    private String permitted(String runId, Visitor visitor) {
+        visitor.require(Privilege.STEER_SERIES);
+        if (runs.rootOf(runId).isEmpty()) {
+            throw runs.unknown(runId);
+        }
+        return visitor.person();
+    }
+
+    private static ControlReceipt receipt(String runId, Optional<String> refusal, String text) {
+        if (refusal.isPresent()) {
+            throw RunRefused.notNow(refusal.get());
+        }
+        return new ControlReceipt(runId, text);
+    }
+}

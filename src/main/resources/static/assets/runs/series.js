@@ -1,0 +1,234 @@
+// Shows a series that has begun: its controls, each node with its stages and its kernel, and the latest changes.
+
+import { byId, element, fillIfChanged, setText, show, showText, syncChildren } from './elements.js';
+import { urlOf } from './source.js';
+import { age, counted, duration, listed, roughly, shortTime } from './words.js';
+
+// Beyond this many turns, even a wide screen folds those that are far from the current one.
+const MAX_UNFOLDED = 20;
+const NEIGHBOURS = 1;
+const MAX_NAMED_NODES = 8;
+
+const STATES = { DONE: 'done', NOT_NEEDED: 'needed no reboot', SKIPPED: 'skipped', FAILED: 'not done', RUNNING: 'at work',
+  WAITING: 'to go' };
+const MARKS = { done: 'done', active: 'at work', ahead: 'not begun', unneeded: 'not needed', asks: 'waits for a person',
+  broken: 'broken' };
+const MARK_OF_STATE = { DONE: 'done', NOT_NEEDED: 'unneeded', RUNNING: 'active', WAITING: 'ahead' };
+
+const small = (...parts) => element('span', { class: 'q-small' }, ...parts);
+const strong = text => element('strong', { text });
+const nodesIn = turns => turns.flatMap(turn => turn.nodes.map(each => each.node));
+const isLeft = ({ state }) => state !== 'DONE' && state !== 'NOT_NEEDED';
+
+// A record has no server to link to, so it names the run.
+export function runLink(source, run, text, hash = '') {
+  return source.isRecord
+    ? element('span', {}, `${text} `, small(`(run ${run.slice(0, 8)})`))
+    : element('a', { href: urlOf(`runs/${encodeURIComponent(run)}${hash}`), text });
+}
+
+// The lines below the headline.
+export function seriesLines({ run, series }) {
+  if (!series?.begun) {
+    return [];
+  }
+  const { current, forecast, restsUntil, options, turns } = series;
+  const left = nodesIn(turns.filter(isLeft));
+  const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
+  const lines = run.ended ? [left.length > 0 && [strong('Not done: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
+    current?.step && [strong(`${current.turn}: `), `${current.step}.`],
+    restsUntil && [`It waits until ${shortTime(restsUntil)} before it goes on.`],
+    forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],
+    forecast?.unreached > 0
+      && [strong(`${forecast.unreached} may be left:`), ` no node starts after ${shortTime(options.notAfter)}.`],
+  ];
+  return lines.filter(Boolean).map(parts => element('p', {}, ...parts));
+}
+
+export class SeriesPanel {
+
+  constructor(host, source) {
+    Object.assign(this, { host, source, maySteer: Boolean(byId('skip-dialog')), head: element('thead', {}, element('tr')) });
+    byId('turns-all').addEventListener('click', () => {
+      this.showsAll = !this.showsAll;
+      this.update(this.live);
+    });
+    byId('pause')?.addEventListener('click', () => this.post(this.live.series.pauseRequestedBy ? 'resume' : 'pause'));
+  }
+
+  update(live) {
+    this.live = live;
+    const { run, series } = live;
+    show(this.host, Boolean(series?.begun));
+    if (!series?.begun) {
+      return;
+    }
+    // On this page, both stand beside the parts of the series.
+    [['abort', 'abort-place'], ['decisions-section', 'series-lists']]
+      .filter(([part, place]) => byId(part) && byId(part).parentNode !== byId(place))
+      .forEach(([part, place]) => byId(place).append(byId(part)));
+    this.showControls(live);
+    setText(byId('turn-count'), Object.entries(STATES)
+      .map(([state, word]) => [nodesIn(series.turns.filter(turn => turn.state === state)).length,
+        state === 'WAITING' && run.ended ? 'not begun' : word])
+      .filter(([count]) => count > 0).map(pair => pair.join(' ')).join(', '));
+    this.showTurns(series);
+    this.showChanges(series);
+  }
+
+  tick() {
+    this.host.querySelectorAll('[data-since]').forEach(cell =>
+      setText(cell, `${roughly(Math.max(0, this.source.now() - new Date(cell.dataset.since)))} so far`));
+  }
+
+  async post(action, values) {
+    show(byId('series-refused'), false);
+    await this.source.post([action], values).catch(error => showText(byId('series-refused'), error.message));
+  }
+
+  showControls({ run, series, tasks, noAbort }) {
+    if (!this.maySteer) {
+      return;
+    }
+    const { current, pauseRequestedBy, pausesNext, turns } = series;
+    const goesOn = !run.ended && !noAbort;
+    const isPlanned = pausesNext && !pauseRequestedBy;
+    const when = current ? `after ${current.turn}` : 'before the next node';
+    show(byId('pause-cell'), goesOn && tasks.length === 0 && turns.some(turn => turn.state === 'WAITING'));
+    show(byId('pause'), !isPlanned);
+    setText(byId('pause'), pauseRequestedBy ? 'Do not pause' : `Pause ${when}`);
+    setText(byId('pause-cost'), pausesNext
+      ? `It pauses ${when}, as ${pauseRequestedBy ? `${pauseRequestedBy} asked` : 'planned'}. Somebody must then resume it.`
+      : `${current ? `${current.turn} is finished first. ` : ''}You can resume at any time.`);
+    show(byId('abort-cell'), goesOn);
+    const changes = current?.changes ?? [];
+    fillIfChanged(byId('abort-cost'), [current?.turn, changes.length > 0], () => ['Ends the series at once. ',
+      ...(changes.length > 0 ? [strong(`${current.turn} is left half done, and nothing is rolled back. `)] : []),
+      'It cannot be resumed.']);
+    fillIfChanged(byId('abort-changes'), [current?.turn, changes], () => (changes.length === 0 ? [] : [
+      element('p', {}, strong(`Sent for ${current.turn} so far:`)),
+      element('ul', {}, ...changes.map(text => element('li', { text })))]));
+  }
+
+  showTurns({ stages, turns, current }) {
+    const hasRacks = turns.some(turn => turn.rack);
+    const head = (text, className) => element('th', { scope: 'col', class: className, text });
+    fillIfChanged(this.head.rows[0], [stages, hasRacks], () => [hasRacks && head('Rack'), head('Node'),
+      ...(stages.length > 0 ? stages : ['State']).map(label => head(label, 'q-stage')),
+      head('Kernel, before \u2192 after'), head('Time', 'q-turn-end')].filter(Boolean));
+    const anchor = turns.findIndex(turn => ['RUNNING', 'FAILED'].includes(turn.state));
+    const next = this.live.run.ended ? null : turns.find(turn => turn.state === 'WAITING');
+    const middle = anchor >= 0 ? anchor : Math.max(0, turns.findIndex(turn => turn.state === 'WAITING'));
+    const rows = turns.map((turn, index) => ({
+      ...turn, hasRacks, isNext: turn === next, opensRack: turn.rack !== turns[index - 1]?.rack,
+      isFar: Math.abs(index - middle) > NEIGHBOURS && turn !== next && !['SKIPPED', 'FAILED'].includes(turn.state),
+      child: turn.state === 'RUNNING' ? current : null,
+    }));
+    // The head is a child of the table like the bodies, so it has an item too.
+    syncChildren(byId('turns'), [null, ...rows], row => row?.name ?? '', row => (row ? element('tbody') : this.head),
+      (body, row) => row && this.showTurn(body, row, stages));
+    const far = rows.filter(row => row.isFar).length;
+    this.host.classList.toggle('q-folds', !this.showsAll && !this.source.isRecord);
+    this.host.classList.toggle('q-long', turns.length > MAX_UNFOLDED);
+    show(byId('turns-all'), far > 0 && !this.source.isRecord);
+    setText(byId('turns-all'), this.showsAll ? 'Show fewer' : `Show ${far} more`);
+    this.tick();
+  }
+
+  // Rebuilds the two lines apart, so that a link keeps the focus while a wait moves on.
+  showTurn(body, { child, isFar, ...turn }, stages) {
+    body.className = `q-turn-${turn.state.toLowerCase()}${isFar ? ' q-far' : ''}${child?.asks ? ' q-turn-asks' : ''}`;
+    const hadFocus = body.contains(document.activeElement);
+    const active = (child?.broken && 'broken') || (child?.asks && 'asks') || 'active';
+    const [line, detail] = [0, 1].map(index => body.rows[index] ?? body.insertRow());
+    fillIfChanged(line, [turn, stages, active, this.live.run.ended, this.live.noAbort], () => this.cells(turn, stages, active));
+    show(detail, Boolean(child));
+    fillIfChanged(detail, [child?.run, stages], () => (child ? [
+      turn.hasRacks && element('td', { class: 'q-rack' }),
+      element('td', { class: 'q-turn-link' }, small(runLink(this.source, child.run, 'Steps and output'))),
+      element('td', { class: 'q-wait', colspan: Math.max(1, stages.length) }),
+      element('td', { class: 'q-wait-times q-small', colspan: 2 })].filter(Boolean) : []));
+    if (child) {
+      showWait(detail, child);
+    }
+    if (hadFocus && !body.contains(document.activeElement)) {
+      body.querySelector('button, a')?.focus();
+    }
+  }
+
+  cells(turn, stages, active) {
+    const remark = [turn.remark, turn.isNext && 'next'].filter(Boolean).join(', ');
+    const shown = kind => (kind === 'active' ? active : kind);
+    const stageCells = turn.marks.length > 0
+      ? turn.marks.map((kind, index) => element('td', { class: 'q-stage', 'data-label': stages[index] }, mark(shown(kind))))
+      : [element('td', { class: 'q-turn-state', colspan: Math.max(1, stages.length) }, ...stateText(turn))];
+    return [
+      turn.hasRacks && element('td', { class: `q-rack${turn.opensRack ? ' q-rack-first' : ''}` },
+        element('span', { text: turn.rack })),
+      element('th', { scope: 'row' }, MARK_OF_STATE[turn.state] ? mark(shown(MARK_OF_STATE[turn.state])) : null,
+        turn.run ? runLink(this.source, turn.run, turn.name) : turn.name, remark ? small(` ${remark}`) : null),
+      ...stageCells,
+      element('td', { class: 'q-kernel' }, ...turn.nodes.map(node => this.kernel(node, turn))),
+      element('td', { class: 'q-turn-end' }, this.timeOrControl(turn)),
+    ].filter(Boolean);
+  }
+
+  kernel({ node, before, after, patched, unneeded }, { name, state }) {
+    const isUnpatched = this.live.series.options.patch && !patched && (state === 'SKIPPED' || state === 'FAILED');
+    return element('div', {}, node === name ? null : `${node}: `,
+      ...(after ? [element('span', { class: 'q-quiet', text: `${before} \u2192 ` }), after] : [before]),
+      unneeded && state === 'DONE' ? small(' needed no reboot') : null,
+      isUnpatched ? element('strong', { class: 'q-small q-left-out', text: ' not patched' }) : null);
+  }
+
+  timeOrControl({ name, state, started, ended }) {
+    const control = (text, onclick) => element('button', {
+      type: 'button', class: 'q-link q-small', text, 'aria-label': `${text.replace('\u2026', '')} ${name}`, onclick });
+    const steers = this.maySteer && !this.live.run.ended && !this.live.noAbort;
+    if (state === 'WAITING') {
+      return steers ? control('Skip\u2026', () => askToSkip(name)) : null;
+    }
+    if (state === 'SKIPPED') {
+      return steers ? control('Requeue', () => this.post('requeue', { node: name })) : null;
+    }
+    return ended ? element('span', { class: 'q-small', title: duration(new Date(ended) - new Date(started)),
+      text: roughly(new Date(ended) - new Date(started)) })
+      : started && element('span', { class: 'q-small', 'data-since': started });
+  }
+
+  showChanges({ changes, changeCount }) {
+    show(byId('changes-section'), changeCount > 0);
+    setText(byId('change-count'), counted(changeCount, 'step', 'steps')
+      + (changeCount > changes.length ? `, the last ${changes.length}. Each node\u2019s run has all of its own.` : ''));
+    syncChildren(byId('changes'), changes, ({ at, node, what }) => at + node + what, ({ run, at, node, what }) =>
+      element('li', {}, element('time', { class: 'q-small', datetime: at, text: shortTime(at) }),
+        element('strong', {}, runLink(this.source, run, node, '#changes')), element('p', { text: what })));
+  }
+}
+
+const mark = kind => element('span', { class: `q-mark q-mark-${kind}`, role: 'img', 'aria-label': MARKS[kind] });
+
+function stateText({ state, skip, problem }) {
+  const signed = (tone, word, rest) => [element('span', { class: `q-tone-${tone}` },
+    element('span', { class: 'q-sign', 'aria-hidden': 'true' }), strong(word)), rest];
+  if (state === 'SKIPPED') {
+    return signed('remarks', 'Skipped', ` by ${skip.person} at ${shortTime(skip.at)}${problem ? `, after: ${problem}` : ''}`);
+  }
+  return state === 'FAILED' ? signed('bad', 'Not done', `: ${problem}`) : [element('span', { class: 'q-quiet', text: STATES[state] })];
+}
+
+function showWait(row, { step, asks, progress, timeout }) {
+  fillIfChanged(row.querySelector('.q-wait'), [step, asks, progress], () => [
+    element('div', {}, asks ? 'Waits for an answer' : step, ...(progress && !asks ? [': ', strong(progress.sentence)] : [])),
+    progress?.total > 1 && element('progress', { max: progress.total, value: Math.max(0, progress.total - progress.left),
+      'aria-label': step })].filter(Boolean));
+  fillIfChanged(row.querySelector('.q-wait-times'), [progress?.at, timeout], () => [
+    ...(progress ? ['Checked ', age(progress.at), '. '] : []), timeout ? `Timeout at ${shortTime(timeout)}.` : '']);
+}
+
+function askToSkip(name) {
+  byId('skip-form').elements.node.value = name;
+  setText(byId('skip-title'), `Skip ${name}?`);
+  show(byId('skip-refused'), false);
+  byId('skip-dialog').showModal();
+}
