@@ -43,6 +43,22 @@ class NoticeRowsTest {
     }
 
     @Test
+    void aChildHasNoEndOfItsOwnButWhoHeardOfItHearsOfItsSeries() {
+        jdbc.sql(
+                        "insert into child_run (parent_id, turn, child_id, variables, started_at) values ('r1', '1', 'child', '{}', now())")
+                .update();
+        Matter asked =
+                matters.recordOnce(NoticeKind.QUESTION, "task", "child", NOW).orElseThrow();
+        rows.insert(asked, new NoticeRoute(NoticeChannel.WEBHOOK, List.of("approver")), ENDED);
+        rows.due(NOW).forEach(notice -> rows.claim(notice, "east"));
+
+        matters.recordEnd("child", NOW);
+
+        assertThat(matters.of("child")).isEmpty();
+        assertThat(rows.toldGroups("r1")).containsExactly("approver", "operator");
+    }
+
+    @Test
     void onlyOneEngineCountsANotification() {
         assertThat(matters.countNotification(matter, null)).isTrue();
         assertThat(matters.countNotification(matter, null)).isFalse();

@@ -10,11 +10,11 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /** Counts the SQL statements of the calling thread, by what Spring's JDBC and the engine's MyBatis would log. */
-final class Queries {
+public final class Queries {
 
     private Queries() {}
 
-    static int sentBy(Runnable work) {
+    public static int sentBy(Runnable work) {
         Thread caller = Thread.currentThread();
         AtomicInteger count = new AtomicInteger();
         TurboFilter counter = new TurboFilter() {
