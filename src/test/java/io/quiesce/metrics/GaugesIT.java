@@ -125,11 +125,18 @@ class GaugesIT {
         runs.deploy(question());
         started.add(runtime.startProcessInstanceByKey("watched", "test-ovs/n1").getId());
         started.add(runtime.startProcessInstanceByKey("watched", "test-ovs").getId());
+        String child =
+                runtime.startProcessInstanceByKey("watched", "test-ovs/n2").getId();
+        started.add(child);
+        jdbc.sql(
+                        "insert into child_run (parent_id, turn, child_id, variables, started_at) values (?, '1', ?, '{}', now())")
+                .params(draining, child)
+                .update();
 
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(scraped().lines())
                 .contains(
                         "quiesce_runs{cluster=\"test-ovs\",runbook=\"watched\"} 2.0",
-                        "quiesce_questions{group=\"watchers\"} 2.0",
+                        "quiesce_questions{group=\"watchers\"} 3.0",
                         "quiesce_drain_left{cluster=\"test-ovs\",unit=\"volumes\"} 4.0",
                         "quiesce_readiness{answer=\"blocked\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 1.0",
                         "quiesce_readiness{answer=\"ready\",cluster=\"test-ovs\",node=\"n1\",runbook=\"watched\"} 0.0",
