@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Resolves a selector to nodes of a cluster. A selector is {@code all}, {@code node} for the run's node, or a
@@ -19,7 +20,7 @@ public final class NodeSelector {
     /** Stands for every node of the cluster. */
     public static final String ALL = "all";
 
-    /** Stands for the run's node, in runs that concern a single node. */
+    /** Stands for the run's node, or for all nodes of its batch. */
     public static final String NODE = "node";
 
     private static final String OPTIONAL = "optional.";
@@ -41,6 +42,11 @@ public final class NodeSelector {
 
         /** The selector is invalid or matches no node; {@code why} is a sentence for the user. */
         record BadSelector(String why) implements NodeSelection {}
+    }
+
+    /** Splits the variable {@code node}, in which a batch has commas between its names. Keeps empty names. */
+    public static List<String> namesIn(String node) {
+        return Stream.of(node.split(",", -1)).map(String::strip).toList();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quiesce.schedule;
 
 import io.quiesce.basics.Starter;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.notifications.Alarm;
@@ -21,6 +22,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
 
     private final Readinesses readinesses;
     private final Leases leases;
+    private final ChildRuns children;
     private final Inventory inventory;
     private final Alarm alarm;
     private final ManagementService jobs;
@@ -29,25 +31,28 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
     ReadinessAnswers(
             Readinesses readinesses,
             Leases leases,
+            ChildRuns children,
             Inventory inventory,
             Alarm alarm,
             ManagementService jobs,
             Clock clock) {
         this.readinesses = readinesses;
         this.leases = leases;
+        this.children = children;
         this.inventory = inventory;
         this.alarm = alarm;
         this.jobs = jobs;
         this.clock = clock;
     }
 
-    /** A plan that was made during maintenance says nothing about readiness, so it is ignored. */
+    /** A plan that was made during maintenance says nothing about readiness, so it is ignored. A series answers for its children. */
     @Override
     public void over(ReadOnlyRun run) {
         Answer answer = run.answer();
         if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY
                 && run.routine()
                 && answer != null
+                && children.of(run.id()).isEmpty()
                 && leases.of(run.lease().cluster()).isEmpty()) {
             keep(Subject.of(run), run.lease().person().equals(Starter.TIMER), answer, run.why(), run.id());
         }

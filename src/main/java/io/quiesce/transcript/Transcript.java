@@ -93,9 +93,9 @@ public final class Transcript {
      *
      * @param node the node that the run is about; empty if it is about the whole cluster
      */
-    public void indexStart(String runId, Optional<String> node, String reason) {
+    public void indexStart(String runId, List<String> nodes, String reason) {
         Set<String> searchWords = new LinkedHashSet<>(Words.withNumbers(reason));
-        node.map(Words::node).ifPresent(searchWords::add);
+        nodes.stream().map(Words::node).forEach(searchWords::add);
         words.keep(runId, searchWords);
     }
 

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsRunsByTheBeginningsOfWords() {
         String run = start("Change the fan");
-        transcript().indexStart(run, Optional.empty(), "Change the fan of rack-9");
+        transcript().indexStart(run, List.of(), "Change the fan of rack-9");
         String other = start("because");
         recordOutput(other, "df", "/dev/vg7/brick_a 4096\n");
         String third = start("because");
@@ -58,7 +57,7 @@ interface RunSearchCases extends TidyUpRuns {
         List<String> runs = new ArrayList<>();
         for (String reason : List.of("rack-1 and rack-2", "shelf", "rack-3", "rack-1 on a shelf")) {
             runs.add(start(reason));
-            transcript().indexStart(runs.get(runs.size() - 1), Optional.empty(), reason);
+            transcript().indexStart(runs.get(runs.size() - 1), List.of(), reason);
         }
         RunsByWord atOnce = new RunsByWord(jdbc(), 1_000);
         RunsByWord oneByOne = new RunsByWord(jdbc(), 0);
@@ -79,7 +78,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsRunsByTheNodesTheyHadToDoWith() {
         String about = start("because", "ovs-lab/ovs-m7");
-        transcript().indexStart(about, Optional.of("ovs-m7"), "because");
+        transcript().indexStart(about, List.of("ovs-m7"), "because");
         String acting = start("because");
         recordingRunner(acting, new ScriptedCommandRunner().when("df").prints(""))
                 .run(new Target("ovs-lab", "OVS-M7"), Command.read("df", "df", Duration.ofSeconds(5)));
@@ -217,7 +216,7 @@ interface RunSearchCases extends TidyUpRuns {
     @Test
     default void findsNumbersThatPeopleWroteAndNoneThatHostsPrinted() {
         String run = start("because");
-        transcript().indexStart(run, Optional.empty(), "Change 48213");
+        transcript().indexStart(run, List.of(), "Change 48213");
         recordOutput(run, "ls", "/mnt/lake/reed.raw 77123\n");
 
         assertThat(searchHits("text=change+48213")).containsExactly(run);

@@ -207,7 +207,7 @@ public final class RunList {
                 root.getId(),
                 runbook(root),
                 startValues.getOrDefault("cluster", businessKey),
-                node(businessKey),
+                node(businessKey, startValues),
                 Objects.requireNonNullElse(root.getStartUserId(), ""),
                 startValues.getOrDefault("reason", ""),
                 root.getStartTime().toInstant(),
@@ -218,10 +218,11 @@ public final class RunList {
                 state);
     }
 
-    /** The business key is the cluster, or cluster and node with a slash between; neither name has one. */
-    private static String node(String businessKey) {
+    /** The business key is the cluster, or cluster and node with a slash between; neither name has one. It cuts a long batch. */
+    private static String node(String businessKey, Map<String, String> startValues) {
         int slash = businessKey.indexOf('/');
-        return slash < 0 ? "" : businessKey.substring(slash + 1);
+        String node = slash < 0 ? "" : businessKey.substring(slash + 1);
+        return node.endsWith("…") ? startValues.getOrDefault("node", node) : node;
     }
 
     private static RunState state(HistoricProcessInstance root) {
@@ -276,7 +277,7 @@ public final class RunList {
         Map<String, Map<String, String>> values = firstValues("ACT_INST_ID_", ids);
         // a timer gives none, so they are inputs of the first task
         List<String> others = ids.stream()
-                .filter(id -> values.getOrDefault(id, Map.of()).size() < 2)
+                .filter(id -> !values.getOrDefault(id, Map.of()).keySet().containsAll(List.of("cluster", "reason")))
                 .toList();
         if (!others.isEmpty()) {
             values.putAll(firstValues("PROC_INST_ID_", others));
@@ -289,7 +290,7 @@ public final class RunList {
         jdbc.sql(
                         """
                         select PROC_INST_ID_, NAME_, TEXT_ from ACT_HI_DETAIL
-                        where %s in (:ids) and NAME_ in ('cluster', 'reason') and TEXT_ is not null
+                        where %s in (:ids) and NAME_ in ('cluster', 'reason', 'node') and TEXT_ is not null
                         order by TIME_, SEQUENCE_COUNTER_"""
                                 .formatted(column))
                 .param("ids", ids)

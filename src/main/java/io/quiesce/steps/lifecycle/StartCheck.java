@@ -85,19 +85,10 @@ final class StartCheck {
         LeaveOut leaveOut = LeaveOut.of(start.settings().getOrDefault(LeaveOut.SETTING, ""));
         return conditions
                 .refusal(cluster)
-                .or(() -> unknownNode(cluster, start.node()))
-                .or(() -> leaveOut.refusal(cluster, start.node()))
+                .or(() -> start.nodeRefusal(runbook, cluster, conditions.takesBatches()))
+                .or(() -> leaveOut.refusal(cluster, start.nodes()))
                 .or(() -> new SeriesOptions(start.settings()).refusal(cluster))
                 .or(() -> RebootOption.refusal(
-                        start.settings(), cluster, start.node().stream().toList()));
-    }
-
-    private static Optional<String> unknownNode(Cluster cluster, Optional<String> node) {
-        if (node.isEmpty() || cluster.node(node.get()).isPresent()) {
-            return Optional.empty();
-        }
-        String nodes = String.join(", ", cluster.nodeNames());
-        return Optional.of(
-                "The cluster '%s' has no node '%s'; it has %s.".formatted(cluster.name(), node.get(), nodes));
+                        start.settings(), cluster, start.nodes()));
     }
 }

@@ -2,9 +2,12 @@ package io.quiesce.steps.lifecycle;
 
 import static io.quiesce.runbooks.readonly.ReadOnlyStarts.PLAN_ONLY;
 
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StartSetting;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +26,10 @@ import org.jspecify.annotations.Nullable;
 record StartVariables(String cluster, String reason, boolean planOnly, Map<String, String> settings) {
 
     static final int MAX_REASON = 2000;
+    static final int MAX_NODES = 3000;
     static final Set<String> ALWAYS = Set.of("cluster", "reason");
+
+    private static final int MAX_BUSINESS_KEY = 255;
 
     /**
      * Checks the variables of a start.
@@ -57,6 +63,39 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
 
     Optional<String> node() {
         return Optional.ofNullable(settings.get(NodeSelector.NODE));
+    }
+
+    /** The names in the variable {@code node}; none if the run is about the whole cluster. */
+    List<String> nodes() {
+        return node().map(NodeSelector::namesIn).orElse(List.of());
+    }
+
+    /** Returns why the variable {@code node} does not fit the runbook or the cluster. */
+    Optional<String> nodeRefusal(String runbook, Cluster cluster, boolean takesBatches) {
+        List<String> nodes = nodes();
+        int length = node().orElse("").length();
+        if (length > MAX_NODES) {
+            return Optional.of("The variable 'node' has %d characters, expected %d at the most.".formatted(length, MAX_NODES));
+        }
+        if (nodes.size() > 1 && !takesBatches) {
+            return Optional.of("The variable 'node' is '%s', but the runbook '%s' takes only one node.".formatted(node().orElse(""), runbook));
+        }
+        for (String name : nodes) {
+            if (cluster.node(name).isEmpty()) {
+                return Optional.of("The cluster '%s' has no node '%s'; it has %s."
+                        .formatted(cluster.name(), name, String.join(", ", cluster.nodeNames())));
+            }
+            if (Collections.frequency(nodes, name) > 1) {
+                return Optional.of("The variable 'node' names '%s' more than once.".formatted(name));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The cluster, and behind a slash the node. A long batch is cut, and then ends with an ellipsis. */
+    String businessKey() {
+        String key = node().isEmpty() ? cluster : cluster + "/" + String.join(",", nodes());
+        return key.length() <= MAX_BUSINESS_KEY ? key : key.substring(0, MAX_BUSINESS_KEY - 1) + "…";
     }
 
     private static String checkedValue(String name, StartSetting setting, Map<String, @Nullable Object> given) {

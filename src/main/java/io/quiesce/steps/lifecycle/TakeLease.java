@@ -194,9 +194,8 @@ final class TakeLease implements JavaDelegate {
         readOnly.ifPresentOrElse(
                 kind -> readOnlyRuns.begin(lease, kind, child.isPresent() || isRoutine(lease, kind)),
                 () -> lock(lease, runbook, child));
-        transcript.indexStart(runId, start.node(), start.reason());
-        execution.setProcessBusinessKey(
-                start.node().map(node -> cluster + "/" + node).orElse(cluster));
+        transcript.indexStart(runId, start.nodes(), start.reason());
+        execution.setProcessBusinessKey(start.businessKey());
         setVariables(execution.getProcessInstance(), start);
     }
 

@@ -49,9 +49,9 @@ public record LeaveOut(Set<String> names) {
     /**
      * Returns why these names cannot be left out of a run; empty if they can.
      *
-     * @param node the name of the node that the run is about; empty if it is about the whole cluster
+     * @param own the nodes that the run is about; empty if it is about the whole cluster
      */
-    public Optional<String> refusal(Cluster cluster, Optional<String> node) {
+    public Optional<String> refusal(Cluster cluster, List<String> own) {
         for (String name : new TreeSet<>(names)) {
             long matches = candidates(cluster).values().stream()
                     .filter(ofOneKind -> ofOneKind.contains(name))
@@ -60,7 +60,8 @@ public record LeaveOut(Set<String> names) {
                 return Optional.of(unclearName(cluster, name, matches));
             }
         }
-        if (node.filter(names::contains).isPresent()) {
+        Optional<String> node = own.stream().filter(names::contains).findFirst();
+        if (node.isPresent()) {
             return Optional.of("The run is about the node '%s', so it cannot be left out.".formatted(node.get()));
         }
         List<String> nodes = cluster.nodeNames();

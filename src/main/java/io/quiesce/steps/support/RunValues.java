@@ -1,6 +1,7 @@
 package io.quiesce.steps.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
@@ -42,6 +43,8 @@ public final class RunValues {
         Map<String, List<String>> values = new HashMap<>(scope.cluster().facts());
         values.putAll(records.of(lease.runId()).values());
         lease.settings().forEach((name, value) -> values.put(name, List.of(value)));
+        Optional.ofNullable(lease.settings().get(NodeSelector.NODE))
+                .ifPresent(node -> values.put(NodeSelector.NODE, NodeSelector.namesIn(node)));
         values.put("cluster", List.of(lease.cluster()));
         values.put("reason", List.of(lease.reason()));
         values.put("person", List.of(lease.person()));

@@ -29,6 +29,16 @@ class StartVariablesTest {
     private static final String RUNBOOK = "open-vstorage-shutdown";
 
     @Test
+    void aLongBatchIsCutInTheBusinessKeyOnly() {
+        StartVariables two = new StartVariables("c1", "r", false, Map.of("node", "a, b"));
+        StartVariables many = new StartVariables("c1", "r", false, Map.of("node", "host,".repeat(99) + "last"));
+
+        assertThat(two.businessKey()).isEqualTo("c1/a,b");
+        assertThat(many.businessKey()).hasSize(255).endsWith("…");
+        assertThat(many.nodes()).hasSize(100).endsWith("last");
+    }
+
+    @Test
     void fillsInWhatWasNotSaid() {
         StartVariables start = RUNBOOKS.checkStart(RUNBOOK, Map.of("cluster", "c1", "reason", "  power work "));
 

@@ -23,7 +23,7 @@ class LeaveOutTest {
             "test-ovs", KNOWN.stack(), KNOWN.nodes(), KNOWN.vpools(), List.of(new Application("web", "a", "b", "c")));
 
     private static Optional<String> refusal(String text) {
-        return LeaveOut.of(text).refusal(CLUSTER, Optional.of("n2"));
+        return LeaveOut.of(text).refusal(CLUSTER, List.of("n2"));
     }
 
     @Test
@@ -43,7 +43,7 @@ class LeaveOutTest {
     @Test
     void isNeitherTheNodeOfTheRunNorEveryNode() {
         assertThat(refusal("n2")).contains("The run is about the node 'n2', so it cannot be left out.");
-        assertThat(LeaveOut.of("n1,n2,n3").refusal(CLUSTER, Optional.empty()))
+        assertThat(LeaveOut.of("n1,n2,n3").refusal(CLUSTER, List.of()))
                 .hasValueSatisfying(why -> assertThat(why).startsWith("All nodes"));
     }
 

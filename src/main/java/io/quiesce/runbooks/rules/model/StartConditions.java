@@ -5,6 +5,7 @@ import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
+import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.FileText;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +22,9 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
  * @param fields the variables that its start form submits
  * @param nodes the names and roles of nodes that are fixed in its diagrams
  * @param steps the bean names of its steps, with those of its phases
+ * @param takesBatches whether its variable {@code node} may name several nodes
  */
-public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<String> steps) {
+public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<String> steps, boolean takesBatches) {
 
     public StartConditions {
         fields = Set.copyOf(fields);
@@ -38,8 +40,12 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<St
         Contents contents = Contents.of(files, steps);
         return Optional.ofNullable(contents.diagrams().get(runbook))
                 .map(diagram -> new StartConditions(
-                        fields(contents, diagram), nodes(contents, diagram), steps(contents, diagram)))
-                .orElseGet(() -> new StartConditions(Set.of(), List.of(), Set.of()));
+                        fields(contents, diagram), nodes(contents, diagram), steps(contents, diagram), takesBatches(diagram)))
+                .orElseGet(() -> new StartConditions(Set.of(), List.of(), Set.of(), false));
+    }
+
+    private static boolean takesBatches(Diagram runbook) {
+        return ExtensionProperty.of(runbook.process(), "batches").equals(Optional.of("true"));
     }
 
     private static Set<String> fields(Contents contents, Diagram runbook) {
