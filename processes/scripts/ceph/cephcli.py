@@ -1,17 +1,22 @@
 # Calls `ceph`, directly or through `cephadm shell`. Commands travel together, since each shell starts a container.
-# uses: plugin.py
+# The common commands take the shortcut of session.py where it works.
+# uses: plugin.py session.py
 import json
 import re
 import shlex
 import shutil
 import time
-from typing import Any, Callable, List, Sequence
+from typing import Any, Callable, Dict, Iterator, List, Optional, Sequence, Tuple
 
-from plugin import Answer, Failure, NotHere, last_line, run
+from plugin import OK, TIMED_OUT, Answer, Failure, NotHere, Result, last_line, run
+from session import Session, request
 
 TIMEOUT_SECONDS = 40
 CONTAINER_START_SECONDS = 60
 MAX_AT_ONCE = 6
+MIN_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.25, 2.0
+# A wait shows its progress after each call of its check.
+CHECK_POLLS_SECONDS = 15
 # Prints a command's output, exit code and error output. In a pipeline they run together, and `cat` keeps their order.
 # Errors need a pipe of their own: Ceph makes it non-blocking, which would cut a long answer.
 ASK = r"""exec </dev/null
@@ -26,6 +31,7 @@ STRING_OR_NOT_FINITE = re.compile(r'("[^"\\]*(?:\\.[^"\\]*)*")|-?\b(?:inf|nan)\b
 
 Command = List[str]
 _way: List[Command] = []
+_sessions: Dict[Tuple[str, ...], Session] = {}
 
 
 class NoQuorum(Failure):
@@ -68,7 +74,7 @@ def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
         except Failure as failure:
             why = str(failure)
             continue
-        if answers[0].code in (0, 124) or not NO_KEY.search(answers[0].err):
+        if answers[0].code in (0, TIMED_OUT) or not NO_KEY.search(answers[0].err):
             _way.append(way)
             return answers
         why = last_line(answers[0].err)
@@ -76,6 +82,22 @@ def _find_way(stages: Sequence[List[Command]]) -> List[Answer]:
 
 
 def _send(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
+    return _by_session(way, [command for stage in stages for command in stage]) or _by_shell(way, stages)
+
+
+def _by_session(way: Command, commands: Sequence[Command]) -> Optional[List[Answer]]:
+    """Returns None if it has sent nothing."""
+    requests = [(request(command[5:-2]) if command[2] == "ceph" else None, int(command[1])) for command in commands]
+    known = [(each, seconds) for each, seconds in requests if each]
+    if len(known) < len(commands):
+        return None
+    if tuple(way) not in _sessions:
+        _sessions[tuple(way)] = Session(way)
+    session = _sessions[tuple(way)]
+    return [session.ask(each, seconds) for each, seconds in known] if session.is_open() else None
+
+
+def _by_shell(way: Command, stages: Sequence[List[Command]]) -> List[Answer]:
     lines = [" | ".join("ask " + " ".join(map(shlex.quote, command)) for command in stage) for stage in stages]
     seconds = sum(max(int(command[1]) for command in stage) for stage in stages)
     shell = run(way + ["sh", "-c", "\n".join([ASK] + lines)], CONTAINER_START_SECONDS + seconds)
@@ -97,13 +119,35 @@ def parsed(command: Command, answer: Answer, expected: Sequence[int] = (0,)) -> 
         raise Failure(f"{title(command)} printed no JSON: {last_line(text)}") from None
 
 
+def polls(seconds: int) -> Iterator[None]:
+    """Paces a loop for so long. A pause is as long as the last round, which spares a large or slow cluster."""
+    deadline = time.monotonic() + seconds
+    pause = MIN_PAUSE_SECONDS
+    yield
+    while time.monotonic() < deadline:
+        time.sleep(pause)
+        begun = time.monotonic()
+        yield
+        pause = min(max(time.monotonic() - begun, MIN_PAUSE_SECONDS), MAX_PAUSE_SECONDS)
+
+
 def until(probe: Callable[[], str], timeout_seconds: int) -> None:
     """Polls until the probe returns no complaint."""
-    deadline = time.monotonic() + timeout_seconds
-    while True:
+    for _ in polls(timeout_seconds):
         complaint = probe()
         if not complaint:
             return
-        if time.monotonic() > deadline:
-            raise Failure(f"After {timeout_seconds} s, {complaint}.")
-        time.sleep(1)
+    raise Failure(f"After {timeout_seconds} s, {complaint}.")
+
+
+def in_turn(*checks: Callable[[], Result]) -> Result:
+    """Polls each check until it is OK, and then the next. Returns the last result within some seconds."""
+    left = list(checks)
+    for _ in polls(CHECK_POLLS_SECONDS):
+        result = left[0]()
+        while result.status == OK and len(left) > 1:
+            left.pop(0)
+            result = left[0]()
+        if result.status == OK:
+            break
+    return result

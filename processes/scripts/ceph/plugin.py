@@ -5,6 +5,7 @@ from typing import Callable, Iterable, List, NamedTuple, Sequence, Tuple
 
 OK, WARNING, CRITICAL, UNKNOWN = range(4)
 NOT_HERE = 69
+TIMED_OUT = 124
 MAX_NAMED = 5
 NOT_UNDERSTOOD = (AttributeError, LookupError, TypeError, ValueError)
 
@@ -67,7 +68,7 @@ class Answer(NamedTuple):
     err: str
 
     def text(self, what: str, expected: Sequence[int] = (0,)) -> str:
-        if self.code == 124:
+        if self.code == TIMED_OUT:
             raise Failure(f"{what} timed out.")
         if self.code not in expected:
             raise Failure(f"{what} exited with {self.code}: {last_line(self.err or self.out)}")
@@ -80,7 +81,7 @@ def run(words: Sequence[str], timeout_seconds: int) -> Answer:
         done = subprocess.run(words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
                               timeout=timeout_seconds, encoding="utf-8", errors="replace")
     except subprocess.TimeoutExpired:
-        return Answer(124, "", "")
+        return Answer(TIMED_OUT, "", "")
     except OSError as error:
         return Answer(127, "", str(error))
     return Answer(done.returncode, done.stdout, done.stderr)

@@ -20,7 +20,7 @@ case "$1 $2" in
 esac"""
 
 
-class Calls(unittest.TestCase):
+class Host(unittest.TestCase):
     def setUp(self):
         self.bin = pathlib.Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, str(self.bin))
@@ -34,20 +34,23 @@ class Calls(unittest.TestCase):
 
     def call(self, name, *arguments):
         done = subprocess.run([sys.executable, "-BS", str(SCRIPTS / name), *arguments], stdout=subprocess.PIPE,
+                              stderr=subprocess.DEVNULL,
                               env={"PATH": str(self.bin), "ANSWERS": str(HERE / "answers")}, universal_newlines=True)
         return done.returncode, done.stdout
 
+
+class Calls(Host):
     def test_a_host_without_ceph_or_without_the_key_says_not_here(self):
         self.assertEqual(self.call("set-noout.py")[0], 69)
         self.install("ceph", NO_KEY)
         self.assertEqual(self.call("check-quorum.py")[0], 69)
 
-    def test_cephadm_serves_three_queries_with_one_container(self):
+    def test_cephadm_without_the_library_serves_three_queries_with_one_more_container(self):
         self.install("ceph", f'[ -n "$INSIDE" ] || {{ {NO_KEY}; }}\n{CEPH}')
         self.install("cephadm", 'echo Inferring fsid >&2; echo "$1" >> "$PATH/starts"; shift 2; INSIDE=1 "$@"')
 
         self.assertEqual(self.call("check-quorum.py")[0], 0)
-        self.assertEqual((self.bin / "starts").read_text(), "shell\n")
+        self.assertEqual((self.bin / "starts").read_text(), "shell\n" * 2)
 
     def test_a_long_answer_arrives_although_ceph_makes_its_error_pipe_non_blocking(self):
         self.install("ceph", f"""{sys.executable} -S -c 'import os; os.set_blocking(2, False); print(" " * 3000000)'\n{CEPH}""")

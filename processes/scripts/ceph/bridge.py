@@ -1,0 +1,55 @@
+# Sends many commands over one connection to Ceph, by the library that `ceph` itself uses.
+# session.py runs this text where `ceph` runs, which may be a container. So it imports no other script.
+import json
+import os
+import shutil
+import sys
+import threading
+from typing import Any, Callable
+
+CONNECT_SECONDS = 5
+READY = "ready"
+
+
+def has_plain_cli() -> bool:
+    """A wrapper named `ceph`, or CEPH_ARGS, may choose another cluster or key than the library would."""
+    if os.environ.get("CEPH_ARGS"):
+        return False
+    try:
+        with open(shutil.which("ceph") or "", "rb") as program:
+            return b"\nimport rados\n" in program.read(50000)
+    except OSError:
+        return False
+
+
+def within(seconds: int, call: Callable[[], Any]) -> Any:
+    """The library waits for a monitor or a manager without end, and cannot be interrupted."""
+    watchdog = threading.Timer(seconds, os._exit, [1])
+    watchdog.start()
+    try:
+        return call()
+    finally:
+        watchdog.cancel()
+
+
+def serve() -> None:
+    """Answers each line of the input with one line, until the input ends."""
+    import rados
+    connection = rados.Rados(conffile="")
+    connection.conf_parse_env()
+    within(CONNECT_SECONDS, connection.connect)
+    print(READY, flush=True)
+    for line in sys.stdin:
+        daemon, request, seconds = json.loads(line)
+        send = connection.mgr_command if daemon == "mgr" else connection.mon_command
+        code, out, message = within(seconds, lambda: send(json.dumps(request), b""))
+        print(json.dumps([abs(code), out, message], default=lambda raw: raw.decode("utf-8", "replace")), flush=True)
+
+
+if __name__ == "__main__":
+    try:
+        if has_plain_cli():
+            serve()
+    finally:
+        # The library's own shutdown may wait for the monitors.
+        os._exit(0)

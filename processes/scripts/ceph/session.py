@@ -1,0 +1,77 @@
+# One connection to Ceph for a whole script. Each `ceph` command takes half a second to start, and a container longer.
+# uses: bridge.py plugin.py
+import atexit
+import contextlib
+import json
+import select
+import subprocess
+from typing import Any, Dict, Optional, Sequence, Tuple
+
+import bridge
+from plugin import TIMED_OUT, Answer
+
+START_SECONDS = 60
+GRACE_SECONDS = 5
+# Who answers a command, and the names of its arguments, as in Ceph's MonCommands.h and MgrCommands.h. * takes the rest.
+COMMANDS = {"status": "mon", "node ls": "mon", "osd dump": "mon", "mgr dump": "mon", "fs dump": "mon",
+            "config-key dump": "mon key", "config-key set": "mon key val", "config-key rm": "mon key",
+            "osd set-group": "mon flags *who", "osd unset-group": "mon flags *who",
+            "mgr fail": "mon who", "mds ok-to-stop": "mon *ids",
+            "osd ok-to-stop": "mgr *ids", "pg dump": "mgr *dumpcontents"}
+
+Request = Tuple[str, Dict[str, Any]]
+
+
+def request(words: Sequence[str]) -> Optional[Request]:
+    """Translates the words that follow `ceph`. Returns None for a command that only `ceph` itself can send."""
+    prefix = " ".join(words[:2])
+    if prefix not in COMMANDS:
+        return None
+    daemon, *names = COMMANDS[prefix].split()
+    values = list(words[2:])
+    fields: Dict[str, Any] = {"prefix": prefix, "format": "json"}
+    for name in names:
+        if not values:
+            return None
+        fields[name.lstrip("*")], values = (values, []) if name.startswith("*") else (values[0], values[1:])
+    return None if values else (daemon, fields)
+
+
+class Session:
+    """A running bridge.py. If it cannot connect, it is not open, and `ceph` finds out why."""
+
+    def __init__(self, way: Sequence[str]) -> None:
+        """`way` is the command that runs a program beside `ceph`; empty on the host itself."""
+        self._process: Any = None
+        if way or bridge.has_plain_cli():
+            with contextlib.suppress(OSError), open(bridge.__file__, encoding="utf-8") as source:
+                # Python would import from the working directory, which belongs to the login and not to root.
+                self._process = subprocess.Popen([*way, "python3", "-c", source.read()], cwd="/", encoding="utf-8",
+                                                 errors="replace", stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                                                 stderr=subprocess.DEVNULL)
+        if self.is_open() and self._line(START_SECONDS) != bridge.READY + "\n":
+            self.close()
+        atexit.register(self.close)
+
+    def is_open(self) -> bool:
+        return self._process is not None
+
+    def ask(self, question: Request, timeout_seconds: int) -> Answer:
+        """Without an answer in time the session closes, and sends nothing more."""
+        if self.is_open():
+            with contextlib.suppress(OSError, ValueError):
+                print(json.dumps([*question, timeout_seconds]), file=self._process.stdin, flush=True)
+                return Answer(*json.loads(self._line(timeout_seconds + GRACE_SECONDS)))
+        self.close()
+        return Answer(TIMED_OUT, "", "")
+
+    def _line(self, seconds: int) -> str:
+        return self._process.stdout.readline() if select.select([self._process.stdout], [], [], seconds)[0] else ""
+
+    def close(self) -> None:
+        process, self._process = self._process, None
+        if process:
+            try:
+                process.communicate(timeout=GRACE_SECONDS)
+            except (OSError, subprocess.TimeoutExpired):
+                process.kill()
