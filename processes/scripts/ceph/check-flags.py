@@ -18,6 +18,10 @@ class Setting(NamedTuple):
     flag: str = ""
 
 
+def own_noout(host: str) -> str:
+    return f"noout is set on {host}"
+
+
 def settings(cluster: Cluster) -> List[Setting]:
     before = record.of(cluster)
     flags = {"pause" if flag.startswith("pause") else flag
@@ -33,7 +37,7 @@ def settings(cluster: Cluster) -> List[Setting]:
         for host, osds in cluster.by_node(flagged).items():
             ours = [osd for osd in osds if flag == "noout" and osd in before.hosts.get(host, ())]
             if ours:
-                found.append(Setting(f"noout is set on {host}", f"ceph-start-host {host}", host, flag))
+                found.append(Setting(own_noout(host), f"ceph-start-host {host}", host, flag))
             found += [Setting(f"{flag} is set on {osd}", "", host, flag) for osd in osds if osd not in ours]
     return found + [Setting(f"CephFS {name} is down", "ceph-restart" if name in before.filesystems else "")
                     for name in cluster.filesystems_down()]

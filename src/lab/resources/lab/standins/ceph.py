@@ -209,7 +209,8 @@ def status(now, words):
 def osd_entry(now, number):
     osd = now.osd(number)
     state = ["exists"] + ["up"] * osd["up"] + ["autoout"] * (not osd["in"] and not osd.get("outByHand")) + osd.get("flags", [])
-    return {"osd": number, "up": int(osd["up"]), "in": int(osd["in"]), "weight": int(osd["in"]), "up_from": now.up_from(number), "state": sorted(state)}
+    return {"osd": number, "up": int(osd["up"]), "in": int(osd["in"]), "weight": int(osd["in"]), "up_from": now.up_from(number),
+            "up_thru": now.saved["epoch"], "down_at": 0 if osd["up"] else now.saved["epoch"], "state": sorted(state)}
 
 
 def osd_dump(now, words):

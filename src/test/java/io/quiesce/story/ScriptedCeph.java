@@ -4,6 +4,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,16 +20,25 @@ final class ScriptedCeph extends ScriptedCluster {
     private static final String FOLDER = "scripts/ceph/";
 
     private final Map<String, CommandResult> answers = new HashMap<>();
+    private final List<String> lines = new ArrayList<>();
 
     ScriptedCeph(Clock clock) {
         super("ceph", clock, "ce-1", "ce-2", "ce-3", "ce-4", "ce-c1");
         application("ledger", "ce-c1");
-        on(FOLDER + ".*", (node, line) -> answer(line.substring(FOLDER.length(), line.indexOf(".py"))));
+        on(FOLDER + ".*", (node, line) -> {
+            lines.add(line.substring(FOLDER.length()));
+            return answer(line.substring(FOLDER.length(), line.indexOf(".py")));
+        });
     }
 
     /** @param script its name without folder and ending */
     synchronized void answer(String script, int exitCode, String output) {
         answers.put(script, new Exited(exitCode, Output.of(output + "\n"), Output.EMPTY));
+    }
+
+    /** Each call of a script with its arguments, without the folder. */
+    synchronized List<String> lines() {
+        return List.copyOf(lines);
     }
 
     synchronized void fix(String script) {
@@ -39,7 +49,7 @@ final class ScriptedCeph extends ScriptedCluster {
         if (answers.containsKey(script)) {
             return answers.get(script);
         }
-        if (!script.matches("(check|list)-.*")) {
+        if (!script.matches("(check|list|wait)-.*")) {
             changed("run", script);
         }
         return prints(script.equals("restore") ? "{\"unrecorded\": \"\"}" : "OK");

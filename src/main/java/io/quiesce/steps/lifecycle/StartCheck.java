@@ -88,7 +88,6 @@ final class StartCheck {
                 .or(() -> start.nodeRefusal(runbook, cluster, conditions.takesBatches()))
                 .or(() -> leaveOut.refusal(cluster, start.nodes()))
                 .or(() -> new SeriesOptions(start.settings()).refusal(cluster))
-                .or(() -> RebootOption.refusal(
-                        start.settings(), cluster, start.nodes()));
+                .or(() -> RebootOption.refusal(start.settings(), cluster, start.nodes()));
     }
 }

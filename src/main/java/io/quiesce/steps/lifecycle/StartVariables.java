@@ -75,10 +75,12 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         List<String> nodes = nodes();
         int length = node().orElse("").length();
         if (length > MAX_NODES) {
-            return Optional.of("The variable 'node' has %d characters, expected %d at the most.".formatted(length, MAX_NODES));
+            return Optional.of(
+                    "The variable 'node' has %d characters, expected %d at the most.".formatted(length, MAX_NODES));
         }
         if (nodes.size() > 1 && !takesBatches) {
-            return Optional.of("The variable 'node' is '%s', but the runbook '%s' takes only one node.".formatted(node().orElse(""), runbook));
+            return Optional.of("The variable 'node' is '%s', but the runbook '%s' takes only one node."
+                    .formatted(node().orElse(""), runbook));
         }
         for (String name : nodes) {
             if (cluster.node(name).isEmpty()) {

@@ -12,9 +12,10 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Check for skipped steps",
         keywords = {"outcome", "result"},
-        text = "Finds out whether people have skipped a failed step or check in this run. Draw it before the end "
-                + "that tells a series to go on.",
-        sets = @Described.Sets(name = "stepsSkipped", text = "true if a person has skipped a failure"),
+        text =
+                "Finds out whether people have skipped a failed step, a check or a wait in this run. Draw it before the end "
+                        + "that tells a series to go on.",
+        sets = @Described.Sets(name = "stepsSkipped", text = "true if a person has skipped a failure or a wait"),
         raisesStepFailed = false)
 @Component
 final class CheckForSkips implements Step {
@@ -28,7 +29,7 @@ final class CheckForSkips implements Step {
     @Override
     public Outcome run(StepContext context) {
         boolean skipped = decisions
-                .latest(context.runId(), decision -> decision.is(Decision.SKIP))
+                .latest(context.runId(), decision -> decision.is(Decision.SKIP) || decision.is(Decision.PROCEED))
                 .isPresent();
         return Outcome.done(Map.of("stepsSkipped", skipped));
     }

@@ -1,9 +1,9 @@
 package io.quiesce.steps.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quiesce.inventory.NodeSelector;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.transcript.MemoKind;

@@ -65,6 +65,7 @@ class HarmfulEditsTest {
             entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: reboot-nodes, endEvent", ONLY_TOLD),
             entry("a condition inverted: hosts-reboot-host, stepsSkipped", ONLY_TOLD),
+            entry("a condition inverted: ceph-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),
             entry("a choice that leads where another one leads: run-command, failureDecision == 'retry'", SAME_STEP),
             entry("a choice that leads where another one leads: run-command, failureDecision == 'wait'", SAME_STEP),

@@ -20,6 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.Activity;
 record StackPhaseTemplate(Category category, String key, int version, String label) implements Template {
 
     static final List<StackPhaseTemplate> ALL = List.of(
+            new StackPhaseTemplate(CEPH, "ceph-drain-host", 1, "Set noout and stop OSDs"),
             new StackPhaseTemplate(CEPH, "ceph-open", 1, "Unset noout and start clients"),
             new StackPhaseTemplate(CEPH, "ceph-recover-host", 1, "Wait until host has recovered"),
             new StackPhaseTemplate(CEPH, "ceph-release-host", 1, "Prepare host for maintenance"),

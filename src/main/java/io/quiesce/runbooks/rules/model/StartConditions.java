@@ -40,7 +40,10 @@ public record StartConditions(Set<String> fields, List<FixedNodes> nodes, Set<St
         Contents contents = Contents.of(files, steps);
         return Optional.ofNullable(contents.diagrams().get(runbook))
                 .map(diagram -> new StartConditions(
-                        fields(contents, diagram), nodes(contents, diagram), steps(contents, diagram), takesBatches(diagram)))
+                        fields(contents, diagram),
+                        nodes(contents, diagram),
+                        steps(contents, diagram),
+                        takesBatches(diagram)))
                 .orElseGet(() -> new StartConditions(Set.of(), List.of(), Set.of(), false));
     }
 

@@ -1,0 +1,47 @@
+#!/usr/bin/env python3
+# Waits until the PGs have peered without the host's OSDs, if the host has a monitor.
+# uses: cephcli.py cluster.py plugin.py
+# Arguments: HOST...
+# Peering needs the monitors. Losing one of them in the middle would block clients until an election is over.
+from typing import Any, List, Set
+
+from cephcli import until
+from cluster import HOSTS, OSDS, PGS, Cluster, is_active, read
+from plugin import command, listed, verb
+
+TIMEOUT_SECONDS = 30
+
+
+def outstanding(cluster: Cluster, daemons: Set[str]) -> str:
+    """Reports on PGs lag by seconds. The map shows at once that a new primary has got its up_thru."""
+    stopped = {osd["osd"]: osd for name, osd in cluster.osds().items() if name in daemons}
+    others = {osd["osd"]: osd for name, osd in cluster.osds().items() if name not in daemons}
+    up = [f"osd.{number}" for number, osd in stopped.items() if osd["up"]]
+    if up:
+        return f"the monitors have not marked {listed(up)} down"
+
+    def has_peered(pg: Any) -> bool:
+        gone = [osd for osd in pg["acting"] if osd in stopped]
+        if not gone and is_active(set(pg["state"].split("+"))):
+            return True
+        primary = next((others[osd] for osd in pg["acting"] if osd in others), None)
+        return primary is not None and primary["up_thru"] >= max(stopped[osd]["down_at"] for osd in gone or stopped)
+
+    left = sum(not has_peered(pg) for pg in cluster[PGS].get("pg_stats", []))
+    if left:
+        return f"{left} {verb(left, 'PG has', 'PGs have')} not peered"
+    return "" if cluster[PGS]["pg_ready"] else "the manager has no report on some PGs"
+
+
+def main(hosts: List[str]) -> str:
+    cluster = read(HOSTS)
+    cluster.require(hosts)
+    daemons = cluster.daemons_on(hosts)
+    if not {"mon", "osd"} <= {daemon.partition(".")[0] for daemon in daemons}:
+        return "There is no need to wait."
+    until(lambda: outstanding(read(OSDS, PGS), daemons), TIMEOUT_SECONDS)
+    return f"The PGs have peered without {listed(hosts)}."
+
+
+if __name__ == "__main__":
+    command(main)

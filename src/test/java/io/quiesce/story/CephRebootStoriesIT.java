@@ -1,0 +1,123 @@
+package io.quiesce.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.steps.hosts.HostCode;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** One host of Ceph is rebooted, or a batch of them. */
+@Tag("matrix")
+class CephRebootStoriesIT extends Story<ScriptedCeph> {
+
+    private static final String RUNBOOK = "ceph-reboot-host";
+    private static final String LONG_WAIT = "Task_DecideLongWait";
+    private static final int WARNING = 1;
+    private static final int CRITICAL = 2;
+
+    CephRebootStoriesIT() {
+        super(ScriptedCeph::new);
+    }
+
+    private StoryRun reboot(String nodes) {
+        return start(RUNBOOK, Map.of("node", nodes, "drainLimit", "PT1M"));
+    }
+
+    @Test
+    void aBatchIsAskedAboutTogetherAndNooutGoesLast() {
+        hosts.answer("prepare-reboot", 0, "{\"health\": []}");
+
+        reboot("ce-1, ce-4").approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.lines().stream().filter(line -> !line.startsWith("check-guests")))
+                .map(line -> line.replace("'", ""))
+                .containsExactly(
+                        "check-may-reboot.py ce-1 ce-4",
+                        "check-may-reboot.py ce-1 ce-4",
+                        "prepare-reboot.py ce-1 ce-4",
+                        "stop-daemons.py osd mds",
+                        "stop-daemons.py osd mds",
+                        "wait-for-peering.py ce-1 ce-4",
+                        "start-daemons.py mon,mgr,osd,mds",
+                        "start-daemons.py mon,mgr,osd,mds",
+                        "check-host-back.py ce-1 ce-4",
+                        "check-recovered.py {\"health\": []} ce-1 ce-4",
+                        "restore.py ce-1 ce-4");
+        assertThat(hosts.changes().subList(2, 4)).containsExactlyInAnyOrder("reboot ce-1", "reboot ce-4");
+    }
+
+    @Test
+    void aBatchIsRefusedUnlessTheRunbookTakesOneAndEachNameIsRight() {
+        assertThat(refusal("ceph-stop-host", "ce-1,ce-4")).contains("takes only one node");
+        assertThat(refusal(RUNBOOK, "ce-1,osd")).contains("has no node 'osd'");
+        assertThat(refusal(RUNBOOK, "ce-1,")).contains("has no node ''");
+        assertThat(refusal(RUNBOOK, "ce-1,ce-1")).contains("'ce-1' more than once");
+        assertThat(refusal(RUNBOOK, "ce-1,".repeat(601))).contains("3005 characters");
+        assertThat(tryToStart(RUNBOOK, Map.of("node", "ce-1,ce-4", "leaveOut", "ce-4"))
+                        .message())
+                .contains("'ce-4', so it cannot be left out");
+    }
+
+    private String refusal(String runbook, String nodes) {
+        return tryToStart(runbook, Map.of("node", nodes)).message();
+    }
+
+    @Test
+    void aWarningThatTheApproverDidNotSeeStopsTheRunBeforeAnyChange() {
+        hosts.answer("check-may-reboot", WARNING, "An OSD is down.\nobject: osd.4");
+        StoryRun run = reboot("ce-1");
+        run.asks("Task_ApprovePlan");
+        hosts.answer("check-may-reboot", WARNING, "An OSD and a monitor are down.\nobject: osd.4\nobject: mon.ce-2");
+
+        run.approve().failsAt("Task_StillSpare").refuses("operator", "skip").answer("abandon");
+
+        run.endsAt("End_RebootAbandoned");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aRetryOfTheStopAsksCephAgainAndAnAbortLeadsToTheStartOfTheBatch() {
+        hosts.answer("stop-daemons", 1, "osd.0 did not stop.");
+        StoryRun run = reboot("ce-1,ce-4").approve();
+        StoryRun.Question failure = run.failsAt("Task_StopOsds");
+        hosts.fix("stop-daemons");
+        hosts.answer("check-may-reboot", CRITICAL, "It is not safe.");
+
+        failure.answer("retry");
+        run.failsAt("Task_StillSpare");
+        run.abort();
+
+        run.endsAt("End_RebootAborted");
+        assertThat(hosts.changes()).containsExactly("run prepare-reboot");
+        run.next("ceph-start-host").approve().endsAt("End_HostIsBack");
+        assertThat(hosts.lines()).last().asString().contains("restore.py", "ce-1", "ce-4");
+    }
+
+    @Test
+    void nooutStaysWhileThePgsRecoverAndGoingOnIsNoGoodEnd() {
+        hosts.answer("check-recovered", CRITICAL, "3 of 33 PGs have not recovered yet.");
+        StoryRun run = reboot("ce-4").approve();
+        run.asks(LONG_WAIT);
+        assertThat(hosts.changes()).contains("reboot ce-4").doesNotContain("run restore");
+
+        run.force(LONG_WAIT, "proceed");
+
+        run.endsAt("End_StepsWereSkipped");
+    }
+
+    @Test
+    void aChangedPlanNeedsANewApproval() {
+        StoryRun run = reboot("ce-4");
+        run.asks("Task_ApprovePlan");
+        time.pass(PLAN_AGES);
+        hosts.fault("ce-4", Fault.CLOCK_SKEW);
+
+        StoryRun.Question again = run.approve().asks("Task_ApprovePlan");
+
+        run.findings().assertHas(HostCode.CLOCK_SKEW);
+        again.answerAs("approver", "reject");
+        run.endsAt("End_PlanWasRejected");
+        assertThat(hosts.changes()).isEmpty();
+    }
+}
