@@ -23,6 +23,7 @@
     <excluded.tests>crash,matrix &amp; !slice</excluded.tests>
     <included.tests/>
     <all.tests>false</all.tests>
+    <unit.forks>2</unit.forks>
     <!-- more than two cores need, because much of the time is spent waiting for hosts and browsers -->
     <it.forks>3</it.forks>
     <analysis.skip>false</analysis.skip>
@@ -475,7 +476,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- most of the time is spent in the lab's programs -->
-          <forkCount>2</forkCount>
+          <forkCount>${unit.forks}</forkCount>
           <systemPropertyVariables>
             <allTests>${all.tests}</allTests>
           </systemPropertyVariables>
@@ -570,6 +571,7 @@
       <properties>
         <excluded.tests>crash</excluded.tests>
         <all.tests>true</all.tests>
+        <unit.forks>4</unit.forks>
         <it.forks>4</it.forks>
       </properties>
     </profile>

@@ -3,9 +3,10 @@ package io.quiesce.runbooks.rules.paths;
 import io.quiesce.runbooks.rules.model.Diagram;
 import java.util.Set;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Models a check as a gate. A failed gate marks its path until the check runs again, a person abandons, or
+ * Models a check as a gate. A failed gate marks its path until the check or its box runs again, a person abandons, or
  * two people agree to go on.
  */
 final class Gates {
@@ -28,6 +29,15 @@ final class Gates {
 
     static Path begun(Diagram diagram, ServiceTask check, Path path) {
         return path.dropping(mark(diagram, check)::equals);
+    }
+
+    /** A box that begins again leads through its gates again, so the changes before them may be repeated. */
+    static Path begun(Diagram diagram, SubProcess box, Path path) {
+        Path begun = path;
+        for (ServiceTask task : box.getChildElementsByType(ServiceTask.class)) {
+            begun = begun(diagram, task, begun);
+        }
+        return begun;
     }
 
     static Path answered(String choice, Path path) {

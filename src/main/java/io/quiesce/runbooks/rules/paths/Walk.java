@@ -301,7 +301,7 @@ final class Walk {
             if (node instanceof SubProcess inner) {
                 repeat(
                         inner,
-                        path,
+                        Gates.begun(diagram, inner, path),
                         one -> through(diagram, inner, values.pathInside(inner, one), around(inner)),
                         (before, after) -> values.pathAfterScope(diagram, inner, before, after));
             } else if (node instanceof CallActivity call) {
