@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.TestInfo;
@@ -26,6 +27,11 @@ public abstract class ScenarioIT {
 
     public static final Map<String, Object> SHUTDOWN =
             Map.of("cluster", LabHosts.CLUSTER, "reason", "power work in the server room");
+
+    static {
+        // when a node goes off during a read, its SSH server throws on a thread of the JDK, which would fail any await
+        Awaitility.doNotCatchUncaughtExceptionsByDefault();
+    }
 
     @LocalServerPort
     public int port;

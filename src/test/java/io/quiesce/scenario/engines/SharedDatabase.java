@@ -53,6 +53,9 @@ public final class SharedDatabase implements AutoCloseable {
     /** Makes the hosts and the tables that tests read as new, so that the next test can use the same engines. */
     void reset() {
         hosts.reset();
+        // the server's end of a torn connection stays in its transaction, whose locks would block the truncate
+        column("select pg_terminate_backend(pid)::text from pg_stat_activity"
+                + " where state like 'idle in transaction%' and state_change < now() - interval '10 seconds'");
         jdbc.sql("truncate work, command, seen_node, ACT_HI_JOB_LOG, ACT_HI_ACTINST cascade")
                 .update();
     }
