@@ -53,11 +53,20 @@ public final class SharedDatabase implements AutoCloseable {
     /** Makes the hosts and the tables that tests read as new, so that the next test can use the same engines. */
     void reset() {
         hosts.reset();
-        // the server's end of a torn connection stays in its transaction, whose locks would block the truncate
+        // the server's end of a torn connection stays in its transaction, and holds its locks
         column("select pg_terminate_backend(pid)::text from pg_stat_activity"
                 + " where state like 'idle in transaction%' and state_change < now() - interval '10 seconds'");
-        jdbc.sql("truncate work, command, seen_node, ACT_HI_JOB_LOG, ACT_HI_ACTINST cascade")
-                .update();
+        // a truncate could deadlock with the engines' queries
+        for (String table : List.of(
+                "unread_command",
+                "command_output",
+                "command",
+                "work",
+                "seen_node",
+                "ACT_HI_JOB_LOG",
+                "ACT_HI_ACTINST")) {
+            jdbc.sql("delete from " + table).update();
+        }
     }
 
     Forked engine(String name) {
