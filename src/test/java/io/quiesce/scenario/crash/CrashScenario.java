@@ -289,7 +289,11 @@ public final class CrashScenario implements AutoCloseable {
             }
             List<JsonNode> own = new ArrayList<>();
             for (JsonNode run : runs) {
-                if ((run.path("businessKey").asText() + "/").startsWith(route.cluster() + "/")) {
+                // a series starts runs of another runbook by itself
+                String runbook = run.path("processDefinitionKey").asText();
+                if ((run.path("businessKey").asText() + "/").startsWith(route.cluster() + "/")
+                        && route.journeys().stream()
+                                .anyMatch(each -> each.runbook().equals(runbook))) {
                     own.add(run);
                 }
             }
