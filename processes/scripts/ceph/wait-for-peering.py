@@ -27,10 +27,12 @@ def outstanding(cluster: Cluster, daemons: Set[str]) -> str:
         primary = next((others[osd] for osd in pg["acting"] if osd in others), None)
         return primary is not None and primary["up_thru"] >= max(stopped[osd]["down_at"] for osd in gone or stopped)
 
-    left = sum(not has_peered(pg) for pg in cluster[PGS].get("pg_stats", []))
+    pgs = cluster[PGS].get("pg_stats", [])
+    left = sum(not has_peered(pg) for pg in pgs)
     if left:
         return f"{left} {verb(left, 'PG has', 'PGs have')} not peered"
-    return "" if cluster[PGS]["pg_ready"] else "the manager has no report on some PGs"
+    # A new manager is not ready for 20 s if a stopped OSD has never reported to it.
+    return "" if pgs or cluster[PGS]["pg_ready"] else "the manager knows no PGs yet"
 
 
 def main(hosts: List[str]) -> str:

@@ -54,6 +54,10 @@ class BeforeTheReboot(unittest.TestCase):
         self.assertIn("not peered", outstanding(stopped))
         self.assertIn("not peered", outstanding(stopped.osd(1, 2, up_thru=40)))
         self.assertEqual(outstanding(stopped.osd(3, 4, up_thru=41)), "")
+        stopped[cluster.PGS]["pg_ready"] = False
+        self.assertEqual(outstanding(stopped), "")
+        stopped[cluster.PGS]["pg_stats"][0].update(state="unknown", acting=[])
+        self.assertEqual(outstanding(stopped), "1 PG has not peered")
 
 
 class AfterTheReboot(unittest.TestCase):
