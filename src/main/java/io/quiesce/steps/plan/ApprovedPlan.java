@@ -51,7 +51,7 @@ public final class ApprovedPlan implements ApprovedPlans {
                 .filter(plan -> plan.approvedBy() != null)
                 .orElseThrow(() -> refusal(PLAN_NOT_APPROVED, "Nobody has approved a plan of this run."));
         T surveyed = PlanBody.plan(kept.body(), type);
-        Object hash = runtime.getObject().getVariable(runId, "planHash");
+        Object hash = hashShownIn(runId).orElse(null);
         List<DrawnRow> drawnRows = PlanBody.drawnRows(kept.body()).orElse(List.of());
         String actual = PlanBody.coveringChecks(
                 fingerprint(new WholePlan(surveyed, drawnRows), PlanBody.viewDigest(kept.body())), kept.body());
@@ -68,6 +68,15 @@ public final class ApprovedPlan implements ApprovedPlans {
                             .formatted(surveyed.cluster(), lease.cluster()));
         }
         return surveyed;
+    }
+
+    /** If a phase holds the survey and the approval, only that phase has the variable. */
+    private Optional<Object> hashShownIn(String instanceId) {
+        RuntimeService engine = runtime.getObject();
+        return Optional.ofNullable(engine.getVariable(instanceId, "planHash"))
+                .or(() -> engine.createProcessInstanceQuery().superProcessInstanceId(instanceId).list().stream()
+                        .flatMap(phase -> hashShownIn(phase.getId()).stream())
+                        .findFirst());
     }
 
     /** The plan that a run made last, whether or not a person agreed to it; empty if it made none. */

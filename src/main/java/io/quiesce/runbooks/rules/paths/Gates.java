@@ -34,7 +34,7 @@ final class Gates {
     /** A box that begins again leads through its gates again, so the changes before them may be repeated. */
     static Path begun(Diagram diagram, SubProcess box, Path path) {
         Path begun = path;
-        for (ServiceTask task : box.getChildElementsByType(ServiceTask.class)) {
+        for (ServiceTask task : diagram.within(box, ServiceTask.class).toList()) {
             begun = begun(diagram, task, begun);
         }
         return begun;
