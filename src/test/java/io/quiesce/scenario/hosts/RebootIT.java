@@ -55,8 +55,9 @@ class RebootIT extends ScenarioIT {
 
         assertBack(run);
         assertThat(hosts.objectsOf("reboot requested")).containsExactly("db-1");
+        // a lost launch also loses its removal of earlier directories, which a periodic task repeats later
         await().atMost(Duration.ofSeconds(30))
-                .until(() -> byHand("db-1", "ls .quiesce").isEmpty());
+                .untilAsserted(() -> assertThat(byHand("db-1", "ls .quiesce")).doesNotContain(".reboot\n"));
     }
 
     @Test
