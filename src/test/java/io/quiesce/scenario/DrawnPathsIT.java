@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.bpmndi.BpmnShape;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -82,7 +83,7 @@ class DrawnPathsIT {
         for (Path file : records) {
             JsonNode record = json.readTree(embeddedJson(file));
             assertThat(unexplained(record)).as(file.toString()).isEmpty();
-            if (drawnFlows.addAll(flows(record))) {
+            if (hasLayout(record) && drawnFlows.addAll(flows(record))) {
                 browser.driver().get(file.toUri().toString());
                 JavascriptExecutor script = browser.driver();
                 assertThat(flowsByInstance(script.executeAsyncScript(DRAWN)))
@@ -124,9 +125,7 @@ class DrawnPathsIT {
             String diagram = record.path("diagrams")
                     .path(instance.at("/runbook/id").asText())
                     .asText();
-            BpmnModelInstance model = models.computeIfAbsent(
-                    diagram,
-                    xml -> Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
+            BpmnModelInstance model = model(diagram);
             for (JsonNode finished : instance.path("finished")) {
                 FlowNode node = model.getModelElementById(finished.asText());
                 if (!node.getIncoming().isEmpty()
@@ -136,6 +135,28 @@ class DrawnPathsIT {
             }
         }
         return unexplained;
+    }
+
+    /** Tests insert steps into diagrams without giving them a shape, and the flows of those cannot be drawn. */
+    private boolean hasLayout(JsonNode record) {
+        for (JsonNode diagram : record.path("diagrams")) {
+            BpmnModelInstance model = model(diagram.asText());
+            Set<String> shaped = new TreeSet<>();
+            model.getModelElementsByType(BpmnShape.class)
+                    .forEach(shape -> shaped.add(shape.getAttributeValue("bpmnElement")));
+            if (!model.getModelElementsByType(FlowNode.class).stream()
+                    .map(FlowNode::getId)
+                    .allMatch(shaped::contains)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private BpmnModelInstance model(String diagram) {
+        return models.computeIfAbsent(
+                diagram,
+                xml -> Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8))));
     }
 
     private static String embeddedJson(Path record) throws IOException {
