@@ -41,6 +41,8 @@ final class CurrentChildren {
         String id = child.id();
         List<TimelineSpan> spans = activities.spans(id);
         boolean asks = spans.stream().anyMatch(span -> span.kind() == SpanKind.task && span.ended() == null);
+        int stage = stages.reached(spans);
+        Optional<Instant> timeout = stages.isReboot(stage) ? timeoutOfReboot(child, spans, reboots) : Optional.empty();
         CurrentChild current = new CurrentChild(
                 id,
                 TurnProgress.nameOf(child),
@@ -52,7 +54,7 @@ final class CurrentChildren {
                         ? null
                         : activities
                                 .timeoutOfWait(id)
-                                .or(() -> timeoutOfReboot(child, spans, reboots))
+                                .or(() -> timeout)
                                 .orElse(null),
                 changes.stream()
                         .filter(change -> change.run().equals(id))
@@ -60,7 +62,7 @@ final class CurrentChildren {
                         .map(ChildChange::what)
                         .distinct()
                         .toList());
-        return new Found(current, stages.reached(spans));
+        return new Found(current, stage);
     }
 
     /** The innermost phase or staged step says most. The steps inside a shared phase have names such as "Run the command". */

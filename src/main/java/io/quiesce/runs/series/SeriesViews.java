@@ -87,7 +87,8 @@ public final class SeriesViews {
         return new SeriesView(
                 series.begunAt() != null,
                 series.turns().stream()
-                        .filter(turn -> turn.planRun() != null && turn.planRun().endedAt() != null)
+                        .flatMap(turn -> Stream.ofNullable(turn.planRun()))
+                        .filter(run -> run.endedAt() != null)
                         .count(),
                 new SeriesView.Options(
                         patches, pace.pauseAfterFirst(), pace.pauseBetween().toMillis(), pace.notAfter()),
@@ -134,30 +135,13 @@ public final class SeriesViews {
                 .filter(child -> child.endedAt() != null && !child.good())
                 .map(ChildRun::id));
         return series.turns().stream()
-                .map(turn -> {
-                    ChildRun child = turn.child();
-                    // begun, but its child is still to start; after an abort it never will
-                    TurnState state =
-                            turn.state() == TurnState.RUNNING && child == null ? TurnState.WAITING : turn.state();
-                    List<Kernel> nodes = turn.turn().nodes().stream()
-                            .map(node -> kernel(turn, node, kernels))
-                            .toList();
-                    return new TurnRow(
-                            turn.name(),
-                            turn.turn().remark(),
-                            racks.getOrDefault(turn.name(), ""),
-                            state,
-                            nodes,
-                            TurnRow.marks(state, stages.all(), reached, nodes),
-                            child == null ? null : child.id(),
-                            child == null ? null : child.startedAt(),
-                            child == null ? null : child.endedAt(),
-                            Optional.ofNullable(child)
-                                    .map(its -> failed.get(its.id()))
-                                    .map(RunFacts::ending)
-                                    .orElse(turn.refusal()),
-                            turn.skip());
-                })
+                .map(turn -> TurnRow.of(
+                        turn,
+                        racks.getOrDefault(turn.name(), ""),
+                        turn.turn().nodes().stream().map(node -> kernel(turn, node, kernels)).toList(),
+                        stages.all(),
+                        reached,
+                        Optional.ofNullable(turn.child()).map(child -> failed.get(child.id())).map(RunFacts::ending)))
                 .toList();
     }
 

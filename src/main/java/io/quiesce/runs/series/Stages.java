@@ -33,6 +33,10 @@ record Stages(List<Stage> all, Map<String, String> labels, Map<String, String> n
         return all.stream().map(Stage::label).toList();
     }
 
+    boolean isReboot(int stage) {
+        return stage < all.size() && all.get(stage).kind() == Kind.REBOOT;
+    }
+
     String name(String activity) {
         return names.getOrDefault(activity, activity);
     }

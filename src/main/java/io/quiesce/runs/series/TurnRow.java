@@ -1,5 +1,7 @@
 package io.quiesce.runs.series;
 
+import io.quiesce.lease.ChildRun;
+import java.util.Optional;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.runs.series.Stages.Stage;
 import io.quiesce.series.TurnProgress;
@@ -53,6 +55,25 @@ public record TurnRow(
                     reboot.patched(),
                     reboot.state() == NodeReboot.State.NOT_NEEDED);
         }
+    }
+
+    /** @param badEnd how the turn's latest child ended, unless that was well */
+    static TurnRow of(TurnProgress turn, String rack, List<Kernel> nodes, List<Stage> stages, int reached, Optional<String> badEnd) {
+        ChildRun child = turn.child();
+        // begun, but its child is still to start; after an abort it never will
+        TurnState state = turn.state() == TurnState.RUNNING && child == null ? TurnState.WAITING : turn.state();
+        return new TurnRow(
+                turn.name(),
+                turn.turn().remark(),
+                rack,
+                state,
+                nodes,
+                marks(state, stages, reached, nodes),
+                child == null ? null : child.id(),
+                child == null ? null : child.startedAt(),
+                child == null ? null : child.endedAt(),
+                badEnd.orElse(turn.refusal()),
+                turn.skip());
     }
 
     /** @param reached the index of the stage that a running turn is in */
