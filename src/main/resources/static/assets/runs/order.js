@@ -1,7 +1,7 @@
 // What the plan of a series says beyond other plans: the order of its nodes, and its pace.
 
 import { element } from './elements.js';
-import { counted, roughly, shortTime } from './words.js';
+import { capitalized, counted, roughly, shortTime } from './words.js';
 
 const turnsOf = series => series.turns.filter(turn => turn.state !== 'NOT_NEEDED');
 const pausesAfterFirst = series => series.options.pauseAfterFirst && turnsOf(series).length > 1;
@@ -24,6 +24,10 @@ export function approvalSentence(series) {
     + (pausesAfterFirst(series) ? ' After that, somebody must resume the series.' : '');
 }
 
+function headingOf(title, isCanary, index) {
+  return capitalized([isCanary && 'canary', title].filter(Boolean).join(', ') || (index === 0 ? 'first' : 'then'));
+}
+
 // Neighbours of one rack, and the nodes of one batch, share a cell.
 export function orderCells(series) {
   const cells = [];
@@ -39,6 +43,6 @@ export function orderCells(series) {
       isBatch ? remark : null);
   });
   return element('ol', { class: 'plan-turns' }, ...cells.map(({ title, isCanary, chips }, index) => element('li', {},
-    cells.length > 1 || title ? element('strong', { text: `${index + 1}. ${title || (index === 0 ? 'First' : 'Then')}` }) : null,
+    cells.length > 1 || title ? element('strong', { text: `${index + 1}. ${headingOf(title, isCanary, index)}` }) : null,
     element('div', {}, ...chips, isCanary ? 'then a pause' : null))));
 }

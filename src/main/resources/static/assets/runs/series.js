@@ -2,7 +2,7 @@
 
 import { byId, element, fillIfChanged, setText, show, showText, syncChildren } from './elements.js';
 import { urlOf } from './source.js';
-import { age, counted, duration, listed, roughly, shortTime } from './words.js';
+import { age, duration, listed, roughly, shortTime } from './words.js';
 
 // Beyond this many turns, even a wide screen folds those that are far from the current one.
 const MAX_UNFOLDED = 20;
@@ -196,13 +196,15 @@ export class SeriesPanel {
       : started && element('span', { class: 'q-small', 'data-since': started });
   }
 
-  showChanges({ changes, changeCount }) {
+  showChanges({ changes, changeCount, children }) {
     show(byId('changes-section'), changeCount > 0);
-    setText(byId('change-count'), counted(changeCount, 'step', 'steps')
-      + (changeCount > changes.length ? `, the last ${changes.length}. Each node\u2019s run has all of its own.` : ''));
+    setText(byId('change-count'), changeCount > changes.length ? `the last ${changes.length} of ${changeCount}` : '');
+    // A change for one node may run on another, such as a monitor.
+    const turnOf = run => children.find(child => child.run === run)?.turn;
     syncChildren(byId('changes'), changes, ({ at, node, what }) => at + node + what, ({ run, at, node, what }) =>
       element('li', {}, element('time', { class: 'q-small', datetime: at, text: shortTime(at) }),
-        element('strong', {}, runLink(this.source, run, node, '#changes')), element('p', { text: what })));
+        element('strong', {}, runLink(this.source, run, turnOf(run) ?? node, '#changes')),
+        element('p', {}, what, turnOf(run) === node ? null : small(` on ${node}`))));
   }
 }
 

@@ -47,7 +47,7 @@ public final class RemainingNodes {
 
     private static String label(Series series) {
         int left = series.nodesLeft().size();
-        return "Continue with " + (left == 1 ? series.nodesLeft().get(0) : "the %d remaining nodes".formatted(left));
+        return "Continue with " + (left == 1 ? series.nodesLeft().get(0) : "the %d nodes left".formatted(left));
     }
 
     /** Drops a dated {@code notAfter} that has passed, since it could only block the plan. A time of day recurs. */

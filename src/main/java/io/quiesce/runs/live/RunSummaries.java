@@ -72,8 +72,12 @@ final class RunSummaries {
         ClusterView cluster =
                 forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);
         boolean leavesWork = ends.of(run).flatMap(RunbookEnd::next).isPresent();
-        boolean leavesNodes = progress.series() != null && summary.tone() == Tone.remarks && run.owed().isEmpty();
-        RunSummary ofEnd = leavesNodes ? new RunSummary(summary.tone(), summary.sentence(), "Read below which nodes are left.") : summary;
+        boolean leavesNodes = progress.series() != null
+                && summary.tone() == Tone.remarks
+                && run.owed().isEmpty();
+        RunSummary ofEnd = leavesNodes
+                ? new RunSummary(summary.tone(), summary.sentence(), "Read below which nodes are left.")
+                : summary;
         return new Top(ofEnd.after(run, cluster, runs.endReason(run.id()), leavesWork), cluster, null);
     }
 

@@ -50,12 +50,7 @@ final class CurrentChildren {
                 asks,
                 activities.hasIncident(id),
                 progress(id, spans, now).orElse(null),
-                asks
-                        ? null
-                        : activities
-                                .timeoutOfWait(id)
-                                .or(() -> timeout)
-                                .orElse(null),
+                asks ? null : activities.timeoutOfWait(id).or(() -> timeout).orElse(null),
                 changes.stream()
                         .filter(change -> change.run().equals(id))
                         .sorted(Comparator.comparing(ChildChange::at))

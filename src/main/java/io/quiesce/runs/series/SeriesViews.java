@@ -138,10 +138,14 @@ public final class SeriesViews {
                 .map(turn -> TurnRow.of(
                         turn,
                         racks.getOrDefault(turn.name(), ""),
-                        turn.turn().nodes().stream().map(node -> kernel(turn, node, kernels)).toList(),
+                        turn.turn().nodes().stream()
+                                .map(node -> kernel(turn, node, kernels))
+                                .toList(),
                         stages.all(),
                         reached,
-                        Optional.ofNullable(turn.child()).map(child -> failed.get(child.id())).map(RunFacts::ending)))
+                        Optional.ofNullable(turn.child())
+                                .map(child -> failed.get(child.id()))
+                                .map(RunFacts::ending)))
                 .toList();
     }
 

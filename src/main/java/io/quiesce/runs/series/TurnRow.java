@@ -1,13 +1,13 @@
 package io.quiesce.runs.series;
 
 import io.quiesce.lease.ChildRun;
-import java.util.Optional;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.runs.series.Stages.Stage;
 import io.quiesce.series.TurnProgress;
 import io.quiesce.series.TurnState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,13 @@ public record TurnRow(
     }
 
     /** @param badEnd how the turn's latest child ended, unless that was well */
-    static TurnRow of(TurnProgress turn, String rack, List<Kernel> nodes, List<Stage> stages, int reached, Optional<String> badEnd) {
+    static TurnRow of(
+            TurnProgress turn,
+            String rack,
+            List<Kernel> nodes,
+            List<Stage> stages,
+            int reached,
+            Optional<String> badEnd) {
         ChildRun child = turn.child();
         // begun, but its child is still to start; after an abort it never will
         TurnState state = turn.state() == TurnState.RUNNING && child == null ? TurnState.WAITING : turn.state();
