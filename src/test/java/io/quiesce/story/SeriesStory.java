@@ -12,6 +12,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.camunda.bpm.engine.RuntimeService;
+import org.junit.jupiter.api.AfterEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -28,6 +30,9 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     int port;
 
     @Autowired
+    private RuntimeService runtime;
+
+    @Autowired
     private SeriesStore store;
 
     @Autowired
@@ -35,6 +40,16 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
 
     SeriesStory(Function<Clock, C> newHosts) {
         super(newHosts);
+    }
+
+    /** The clean-up of a deleted series ends its child, and would race with a deletion of that child. */
+    @AfterEach
+    void endSeries() {
+        runtime.createProcessInstanceQuery().rootProcessInstances().list().stream()
+                .filter(run -> store.of(run.getId()).isPresent()
+                        && children.of(run.getId()).isEmpty())
+                .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
+        time.runUntil(() -> false);
     }
 
     Series series(StoryRun run) {
@@ -54,7 +69,10 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     /** Lets time pass until this turn has an active run, and returns that. */
     StoryRun child(StoryRun run, String turn) {
         run.until("a run for " + turn, () -> activeChild(run, turn).isPresent());
-        return new StoryRun(new Run(port, activeChild(run, turn).orElseThrow().id()), port, time, jdbc);
+        TurnProgress running = series(run).first(TurnState.RUNNING).orElseThrow();
+        String businessKey =
+                hosts.name() + "/" + String.join(",", running.turn().nodes());
+        return new StoryRun(new Run(port, activeChild(run, turn).orElseThrow().id(), businessKey), port, time, jdbc);
     }
 
     private Optional<ChildRun> activeChild(StoryRun run, String turn) {
