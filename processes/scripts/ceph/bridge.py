@@ -34,7 +34,7 @@ def within(seconds: int, call: Callable[[], Any]) -> Any:
 
 def serve() -> None:
     """Answers each line of the input with one line, until the input ends."""
-    import rados
+    import rados  # type: ignore[import]
     connection = rados.Rados(conffile="")
     connection.conf_parse_env()
     within(CONNECT_SECONDS, connection.connect)

@@ -55,8 +55,11 @@ def main(hosts: List[str]) -> Result:
         cluster.require(hosts)
         if not is_settling(cluster, time.time()):
             break
-    answers = (ask(cluster, hosts) for ask, _ in ok_to_stop.PARTS.values())
-    return next((answer for answer in answers if answer.status != OK), None) or warnings(cluster, hosts)
+    for ask, _ in ok_to_stop.PARTS.values():
+        answer = ask(cluster, hosts)
+        if answer.status != OK:
+            return answer
+    return warnings(cluster, hosts)
 
 
 if __name__ == "__main__":
