@@ -258,10 +258,17 @@ class PlanLists {
     return element('li', { class: classes.filter(Boolean).join(' ') },
       element('span', { class: 'plan-order', text: step.order ?? '' }),
       element('span', { class: 'plan-label', text: KINDS[step.kind] }),
-      element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)])),
+      element('div', { class: 'plan-wide' }, ...(drawn ? drawnSentence(drawn) : [capitalized(step.what)]),
+        this.needsCommand(step) ? element('code', { text: ` ${abridged(drawn.command)}` }) : null),
       element('div', { class: 'plan-where' }, this.nodeNames(drawn?.nodes ?? step.nodes ?? [step.node]),
         drawn?.pace || step.role ? small(` (${drawn?.pace ?? step.role})`) : null),
       drawn ? this.more(drawn.script ? 'Script' : 'Command', this.commandOf(drawn), Boolean(mark)) : null);
+  }
+
+  // Two steps of one phase, such as the patch and the reboot, may differ only in their commands.
+  needsCommand({ drawn, order }) {
+    return Boolean(drawn) && !drawn.script && !drawn.purpose
+      && this.view.steps.some(other => Math.abs(other.order - order) === 1 && other.drawn?.name === drawn.name);
   }
 
   commandOf({ command, script, settings, shipped }) {
