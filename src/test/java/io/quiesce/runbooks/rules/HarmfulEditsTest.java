@@ -98,6 +98,18 @@ class HarmfulEditsTest {
             entry("a step taken out: open-vstorage-restart, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-shutdown, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-stop-server, renewOldPlan", LOOKS_AFRESH),
+            entry("a boundary event taken off: hosts-rolling-reboot, boundaryEvent", ONLY_TOLD),
+            entry("a boundary event taken off: ceph-rolling-reboot, boundaryEvent", ONLY_TOLD),
+            entry("an end that escalates no more: roll-nodes, endEvent", ONLY_TOLD),
+            entry("a choice that leads where another one leads: roll-nodes, planDecision == 'approve'", LESS_IS_DONE),
+            entry("a condition inverted: roll-nodes, seriesPaused", LESS_IS_DONE),
+            entry(
+                    "a condition inverted: roll-nodes, resumeDecision == 'resume'",
+                    "no guard: the series goes on, but only with what was approved"),
+            entry(
+                    "the approval moved behind the act: roll-nodes, approve-plan",
+                    "RunSeries refuses a plan that is not approved"),
+            entry("a step taken out: roll-nodes, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: vxvm-clean-leave, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: vxvm-rejoin, renewOldPlan", LOOKS_AFRESH));
 
