@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An editor's copy of a shipped runbook, with an id of its own. */
-final class EditedRunbook {
+public final class EditedRunbook {
 
     private final String id;
     private final Map<String, String> scripts = new HashMap<>();
     private String text;
 
-    EditedRunbook(String shipped) {
+    public EditedRunbook(String shipped) {
         this.id = shipped + "-edited";
         try {
             this.text = Files.readString(Path.of("processes", shipped + ".bpmn"))
@@ -35,25 +35,25 @@ final class EditedRunbook {
     }
 
     /** Inserts a step into the flow that leaves an element. The inputs alternate between name and value. */
-    EditedRunbook step(String after, String name, String bean, String... inputs) {
+    public EditedRunbook step(String after, String name, String bean, String... inputs) {
         return insert(after, name, Xml.step(name, bean, inputs));
     }
 
     /** Like {@link #step}, for the call of a phase. */
-    EditedRunbook call(String after, String name, String phase, String... inputs) {
+    public EditedRunbook call(String after, String name, String phase, String... inputs) {
         String mappings = "<camunda:in businessKey='#{execution.processBusinessKey}'/>"
                 + "<camunda:in source='drainLimit' target='drainLimit'/>"
                 + Xml.repeat(inputs.length / 2, i -> Xml.in(inputs[2 * i], inputs[2 * i + 1]));
         return insert(after, name, Xml.call(name, phase, mappings));
     }
 
-    EditedRunbook replace(String old, String replacement) {
+    public EditedRunbook replace(String old, String replacement) {
         assertThat(text).contains(old);
         text = text.replace(old, replacement);
         return this;
     }
 
-    EditedRunbook script(String name, String content) {
+    public EditedRunbook script(String name, String content) {
         scripts.put(name, content);
         return this;
     }
@@ -73,7 +73,7 @@ final class EditedRunbook {
     }
 
     /** Deploys it under the deployment rules, and returns its id. */
-    String deploy(EngineRest engine) throws IOException {
+    public String deploy(EngineRest engine) throws IOException {
         Map<String, String> files = new HashMap<>(EngineRest.byFileName(WholeRunbook.of(id, text)));
         files.putAll(scripts);
         HttpResponse<String> answer = engine.deploy(id, files);

@@ -1,7 +1,7 @@
 package io.quiesce.story;
 
 /** What can be wrong with a scripted node. A fault lasts until the story fixes it. */
-enum Fault {
+public enum Fault {
     // Any host
 
     UNREACHABLE,

@@ -13,16 +13,16 @@ import java.util.Map;
  * The Ceph hosts ce-1 to ce-4, and the application ledger on ce-c1. Each script succeeds unless the story says
  * otherwise. What the scripts do to a cluster is shown in the lab.
  */
-final class ScriptedCeph extends ScriptedCluster {
+public final class ScriptedCeph extends ScriptedCluster {
 
-    static final List<String> SERVERS = List.of("ce-1", "ce-2", "ce-3", "ce-4");
+    public static final List<String> SERVERS = List.of("ce-1", "ce-2", "ce-3", "ce-4");
 
     private static final String FOLDER = "scripts/ceph/";
 
     private final Map<String, CommandResult> answers = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
 
-    ScriptedCeph(Clock clock) {
+    public ScriptedCeph(Clock clock) {
         super("ceph", clock, "ce-1", "ce-2", "ce-3", "ce-4", "ce-c1");
         application("ledger", "ce-c1");
         on(FOLDER + ".*", (node, line) -> {
@@ -32,16 +32,16 @@ final class ScriptedCeph extends ScriptedCluster {
     }
 
     /** @param script its name without folder and ending */
-    synchronized void answer(String script, int exitCode, String output) {
+    public synchronized void answer(String script, int exitCode, String output) {
         answers.put(script, new Exited(exitCode, Output.of(output + "\n"), Output.EMPTY));
     }
 
     /** Each call of a script with its arguments, without the folder. */
-    synchronized List<String> lines() {
+    public synchronized List<String> lines() {
         return List.copyOf(lines);
     }
 
-    synchronized void fix(String script) {
+    public synchronized void fix(String script) {
         answers.remove(script);
     }
 

@@ -32,7 +32,7 @@ import java.util.function.BiFunction;
  * <p>No shell runs: a rule gives the output of a whole command line. Scenarios in the lab test the lines themselves.
  * A reboot takes 20 seconds. Any other change takes effect at once, unless a fault holds it up. One command is answered at a time.
  */
-class ScriptedCluster implements CommandRunner {
+public class ScriptedCluster implements CommandRunner {
 
     private static final Duration REBOOT_TAKES = Duration.ofSeconds(20);
 
@@ -53,7 +53,7 @@ class ScriptedCluster implements CommandRunner {
     private final Set<String> onNewKernel = new HashSet<>();
     private final List<String> changes = new ArrayList<>();
 
-    ScriptedCluster(String name, Clock clock, String... nodes) {
+    public ScriptedCluster(String name, Clock clock, String... nodes) {
         this.name = name;
         this.nodes = List.of(nodes);
         this.clock = clock;
@@ -79,21 +79,21 @@ class ScriptedCluster implements CommandRunner {
                         : prints("OK"));
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    List<String> nodes() {
+    public List<String> nodes() {
         return nodes;
     }
 
     // What a story does to the hosts
 
-    synchronized void fault(String node, Fault fault) {
+    public synchronized void fault(String node, Fault fault) {
         faults.add(List.of(known(node), fault));
     }
 
-    synchronized void fix(String node, Fault fault) {
+    public synchronized void fix(String node, Fault fault) {
         if (!faults.remove(List.of(node, fault))) {
             throw new IllegalArgumentException(node + " does not have the fault " + fault);
         }
@@ -101,68 +101,68 @@ class ScriptedCluster implements CommandRunner {
     }
 
     /** Cuts the connection before the node receives a command line with these words. */
-    synchronized void loseCommands(String node, String words) {
+    public synchronized void loseCommands(String node, String words) {
         lostCommands.put(known(node), words);
     }
 
-    synchronized void fixConnection(String node) {
+    public synchronized void fixConnection(String node) {
         lostCommands.remove(known(node));
     }
 
-    synchronized void cutPower(String node) {
+    public synchronized void cutPower(String node) {
         off.add(known(node));
         halfDown.remove(node);
         catchUp();
     }
 
     /** Starts an application or a guest, without recording a change. */
-    synchronized void startWorkload(String workload) {
+    public synchronized void startWorkload(String workload) {
         running.add(workload);
     }
 
-    synchronized void stopWorkload(String workload) {
+    public synchronized void stopWorkload(String workload) {
         running.remove(workload);
         catchUp();
     }
 
     /** Reboots the node behind the back of a run. */
-    synchronized void rebootByHand(String node) {
+    public synchronized void rebootByHand(String node) {
         cutPower(node);
         boot(node);
     }
 
     /** Installs a newer kernel without recording a change, so that the node needs a reboot. */
-    synchronized void patchByHand(String node) {
+    public synchronized void patchByHand(String node) {
         patched.add(known(node));
     }
 
-    synchronized void switchOnByHand(String node) {
+    public synchronized void switchOnByHand(String node) {
         boot(known(node));
     }
 
     /** Acts as if the inventory gave each of the two nodes the address of the other. */
-    synchronized void swapAddresses(String one, String other) {
+    public synchronized void swapAddresses(String one, String other) {
         swappedAddresses.putAll(Map.of(known(one), other, known(other), one));
     }
 
     /** Acts as if the inventory gave each of the two nodes the BMC of the other. */
-    synchronized void swapBmcs(String one, String other) {
+    public synchronized void swapBmcs(String one, String other) {
         swappedBmcs.putAll(Map.of(known(one), other, known(other), one));
     }
 
     // What a story asks of the hosts
 
-    synchronized List<String> off() {
+    public synchronized List<String> off() {
         return List.copyOf(off);
     }
 
     /** All changes in their order. Each reads like "halt ledger": one word, and its object. */
-    synchronized List<String> changes() {
+    public synchronized List<String> changes() {
         return List.copyOf(changes);
     }
 
     /** The objects of the changes with this verb, in their order. */
-    List<String> changes(String verb) {
+    public List<String> changes(String verb) {
         return changes().stream()
                 .filter(change -> change.startsWith(verb + " "))
                 .map(change -> change.substring(verb.length() + 1))
@@ -172,12 +172,12 @@ class ScriptedCluster implements CommandRunner {
     // For the stacks
 
     /** Answers the command lines that fully match. The function gets the node and the line. */
-    final void on(String pattern, BiFunction<String, String, CommandResult> answer) {
+    public final void on(String pattern, BiFunction<String, String, CommandResult> answer) {
         shells.when(pattern).by((target, command) -> answer.apply(target.node(), command.line()));
     }
 
     /** Adds an application that runs on this node. The inventory controls it with "NAME status", "stop" and "start". */
-    final void application(String application, String home) {
+    public final void application(String application, String home) {
         running.add(application);
         on(application + " status", (node, line) -> exits(node.equals(home) && runs(application) ? 0 : 3, ""));
         on(application + " stop", (node, line) -> {
@@ -193,50 +193,50 @@ class ScriptedCluster implements CommandRunner {
         });
     }
 
-    final boolean runs(String workload) {
+    public final boolean runs(String workload) {
         return running.contains(workload);
     }
 
     /** Completes what a fault has held up. Called after each change from outside. */
-    void catchUp() {}
+    public void catchUp() {}
 
-    void booted(String node) {}
+    public void booted(String node) {}
 
-    final boolean has(String node, Fault fault) {
+    public final boolean has(String node, Fault fault) {
         return faults.contains(List.of(node, fault));
     }
 
-    final boolean anyHas(Fault fault) {
+    public final boolean anyHas(Fault fault) {
         return nodes.stream().anyMatch(node -> has(node, fault));
     }
 
-    final boolean isUp(String node) {
+    public final boolean isUp(String node) {
         return !off.contains(node) && !halfDown.contains(node);
     }
 
-    final Instant timeOn(String node) {
+    public final Instant timeOn(String node) {
         return clock.instant().plusSeconds(has(node, Fault.CLOCK_SKEW) ? 300 : 0);
     }
 
-    final Exited changed(String verb, String object) {
+    public final Exited changed(String verb, String object) {
         changes.add(verb + " " + object);
         return prints("");
     }
 
-    static String machineId(String node) {
+    public static String machineId(String node) {
         return uuid(node).replace("-", "");
     }
 
-    static Exited prints(String... lines) {
+    public static Exited prints(String... lines) {
         String text = String.join("\n", lines);
         return new Exited(0, Output.of(text.isEmpty() ? "" : text + "\n"), Output.EMPTY);
     }
 
-    static Exited prints(Framed sections) {
+    public static Exited prints(Framed sections) {
         return new Exited(0, Output.of(sections.text()), Output.EMPTY);
     }
 
-    static Exited exits(int code, String error) {
+    public static Exited exits(int code, String error) {
         return new Exited(code, Output.EMPTY, Output.of(error));
     }
 

@@ -3,9 +3,9 @@ package io.quiesce.story;
 import java.time.Clock;
 
 /** Two plain hosts, with the application ledger on db-1. */
-final class ScriptedHosts extends ScriptedCluster {
+public final class ScriptedHosts extends ScriptedCluster {
 
-    ScriptedHosts(Clock clock) {
+    public ScriptedHosts(Clock clock) {
         super("hosts", clock, "db-1", "db-2");
         application("ledger", "db-1");
     }

@@ -18,10 +18,10 @@ import java.util.stream.Stream;
  * Open vStorage with three masters, two extra nodes and a backend node. Each master and extra node owns one volume of
  * vpool1, which is named after the node. The guests db01 and web01 run, and build01 is off.
  */
-final class ScriptedOpenVStorage extends ScriptedCluster {
+public final class ScriptedOpenVStorage extends ScriptedCluster {
 
-    static final List<String> MASTERS = List.of("ovs-m1", "ovs-m2", "ovs-m3");
-    static final List<String> STORAGE_NODES = List.of("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
+    public static final List<String> MASTERS = List.of("ovs-m1", "ovs-m2", "ovs-m3");
+    public static final List<String> STORAGE_NODES = List.of("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
 
     private static final String MOUNTED = "/mnt/vpool1 is a mountpoint";
     private static final List<String> ARAKOON_CLUSTERS = List.of("ovsdb", "voldrv");
@@ -40,7 +40,7 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
             "ovs-volumerouter-consumer",
             "ovs-snmp");
 
-    final ScriptedServices services;
+    public final ScriptedServices services;
 
     private final List<String> masters = new ArrayList<>(MASTERS);
     private final List<String> volumeOwners = new ArrayList<>(STORAGE_NODES);
@@ -50,7 +50,7 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
     /** The name of Quiesce's snapshot on the volume of each node. */
     private final Map<String, String> snapshots = new TreeMap<>();
 
-    ScriptedOpenVStorage(Clock clock) {
+    public ScriptedOpenVStorage(Clock clock) {
         super("ovs", clock, "ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1");
         List.of("db01", "web01").forEach(this::startWorkload);
         services = new ScriptedServices(this, masters);
@@ -74,24 +74,24 @@ final class ScriptedOpenVStorage extends ScriptedCluster {
     }
 
     /** Removes all guests and volumes, and makes the extra nodes masters. */
-    synchronized void leaveOnlyEmptyMasters() {
+    public synchronized void leaveOnlyEmptyMasters() {
         homesOfGuests.clear();
         volumeOwners.clear();
         masters.addAll(List.of("ovs-e1", "ovs-e2"));
     }
 
     /** The nodes whose volume has a snapshot of Quiesce. */
-    synchronized Set<String> snapshotsLeft() {
+    public synchronized Set<String> snapshotsLeft() {
         return Set.copyOf(snapshots.keySet());
     }
 
     @Override
-    void catchUp() {
+    public void catchUp() {
         services.catchUp();
     }
 
     @Override
-    void booted(String node) {
+    public void booted(String node) {
         services.booted(node);
         homesOfGuests.forEach((guest, home) -> {
             if (home.equals(node)) {

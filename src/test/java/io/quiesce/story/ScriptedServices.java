@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * The services of {@link ScriptedOpenVStorage} under upstart. A started RabbitMQ broker waits until another one runs,
  * unless it stopped last or its boot was forced.
  */
-final class ScriptedServices {
+public final class ScriptedServices {
 
-    static final String RABBITMQ = "rabbitmq-server";
+    public static final String RABBITMQ = "rabbitmq-server";
 
     private static final Pattern SERVICE = Pattern.compile("service (\\S+) (?:status|start)");
     private static final String NODE_DOWN = "Error: unable to connect to node 'rabbit@%s': nodedown";
@@ -30,7 +30,7 @@ final class ScriptedServices {
     private final Set<String> waitingBrokers = new HashSet<>();
     private final Set<String> mayBootAlone = new HashSet<>();
 
-    ScriptedServices(ScriptedCluster hosts, List<String> masters) {
+    public ScriptedServices(ScriptedCluster hosts, List<String> masters) {
         this.hosts = hosts;
         this.masters = masters;
         hosts.on(
@@ -50,7 +50,7 @@ final class ScriptedServices {
 
     // What a story does to the services
 
-    void stop(String node, String name) {
+    public void stop(String node, String name) {
         synchronized (hosts) {
             boolean brokerRan = name.equals(RABBITMQ) && masters.contains(node) && runs(node, name);
             stopped.add(new Service(node, name));
@@ -60,7 +60,7 @@ final class ScriptedServices {
         }
     }
 
-    void start(String node, String name) {
+    public void start(String node, String name) {
         synchronized (hosts) {
             Service service = new Service(node, name);
             if (!broken.contains(service) && stopped.remove(service) && name.equals(RABBITMQ)) {
@@ -71,7 +71,7 @@ final class ScriptedServices {
     }
 
     /** Stops the service. No start helps until {@link #fix}. */
-    void breakDown(String node, String name) {
+    public void breakDown(String node, String name) {
         synchronized (hosts) {
             stop(node, name);
             broken.add(new Service(node, name));
@@ -79,7 +79,7 @@ final class ScriptedServices {
     }
 
     /** Lets the next start work. */
-    void fix(String node, String name) {
+    public void fix(String node, String name) {
         synchronized (hosts) {
             broken.remove(new Service(node, name));
         }
@@ -87,12 +87,12 @@ final class ScriptedServices {
 
     // For the hosts
 
-    boolean runs(String node, String name) {
+    public boolean runs(String node, String name) {
         return !stopped.contains(new Service(node, name)) && !(name.equals(RABBITMQ) && waitingBrokers.contains(node));
     }
 
     /** The output of {@code service NAME status}. */
-    String status(String node, String name) {
+    public String status(String node, String name) {
         boolean runs = runs(node, name);
         return switch (name) {
             case "memcached", "nginx" -> " * %s is %s".formatted(name, runs ? "running" : "not running");
@@ -101,13 +101,13 @@ final class ScriptedServices {
         };
     }
 
-    void booted(String node) {
+    public void booted(String node) {
         Set.copyOf(stopped).stream()
                 .filter(service -> service.node().equals(node))
                 .forEach(service -> start(node, service.name()));
     }
 
-    void catchUp() {
+    public void catchUp() {
         masters.stream().filter(node -> !hosts.isUp(node)).forEach(node -> {
             stop(node, RABBITMQ);
             waitingBrokers.remove(node);

@@ -12,11 +12,11 @@ import java.util.Set;
  * failover group oradb runs on vb-2, where its program oracle has a file open in /data. A node that has booted runs VCS,
  * but brings no group online by itself.
  */
-final class ScriptedVcs extends ScriptedVxvm {
+public final class ScriptedVcs extends ScriptedVxvm {
 
-    static final String CVM = "cvm";
-    static final String MOUNT = "data_mnt";
-    static final String DATABASE = "oradb";
+    public static final String CVM = "cvm";
+    public static final String MOUNT = "data_mnt";
+    public static final String DATABASE = "oradb";
 
     private static final List<String> GROUPS = List.of(CVM, MOUNT, DATABASE);
 
@@ -25,7 +25,7 @@ final class ScriptedVcs extends ScriptedVxvm {
     private String databaseNode = "vb-2";
     private String databaseType = "Oracle";
 
-    ScriptedVcs(Clock clock) {
+    public ScriptedVcs(Clock clock) {
         super(clock);
         on(".*ask programs .*", (node, line) -> prints(new Framed().part("programs", resourceTypes())));
         on(".*\nhagrp -(online|offline|switch) \\S+ -(sys|to) \\S+\\s*", (node, line) -> {
@@ -34,20 +34,20 @@ final class ScriptedVcs extends ScriptedVxvm {
         });
     }
 
-    synchronized void freeze(String group) {
+    public synchronized void freeze(String group) {
         frozen.add(group);
     }
 
-    synchronized void unfreeze(String group) {
+    public synchronized void unfreeze(String group) {
         frozen.remove(group);
     }
 
     /** Gives oradb an agent that does not tell which programs it stops. */
-    synchronized void hideProgramsOfDatabase() {
+    public synchronized void hideProgramsOfDatabase() {
         databaseType = "Application";
     }
 
-    synchronized List<String> groupsOn(String node) {
+    public synchronized List<String> groupsOn(String node) {
         return GROUPS.stream()
                 .filter(group -> state(group, node).startsWith("ONLINE"))
                 .toList();
@@ -84,7 +84,7 @@ final class ScriptedVcs extends ScriptedVxvm {
     }
 
     @Override
-    void catchUp() {
+    public void catchUp() {
         super.catchUp();
         if (!databaseNode.isEmpty() && !isMounted(databaseNode)) {
             databaseNode = nodes().stream().filter(this::isMounted).findFirst().orElse("");
@@ -110,7 +110,7 @@ final class ScriptedVcs extends ScriptedVxvm {
     }
 
     @Override
-    Framed monitor(Framed sections) {
+    public Framed monitor(Framed sections) {
         StringBuilder summary = new StringBuilder("-- SYSTEM STATE\n-- System State Frozen\n");
         nodes().forEach(node -> summary.append("A  %s %s 0\n".formatted(node, isUp(node) ? "RUNNING" : "FAULTED")));
         summary.append("-- GROUP STATE\n-- Group System Probed AutoDisabled State\n");
@@ -168,7 +168,7 @@ final class ScriptedVcs extends ScriptedVxvm {
     }
 
     @Override
-    String openFiles(String node) {
+    public String openFiles(String node) {
         return super.openFiles(node) + (node.equals(databaseNode) ? openFile(4203, "oracle", "/data/system.dbf") : "");
     }
 }

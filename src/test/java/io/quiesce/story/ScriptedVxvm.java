@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * CVM without a cluster monitor on vb-1, the master, and vb-2. Both have datadg/datavol mounted at /data. The application
  * batch runs on vb-2 and has datadg/journal open. {@link ScriptedVcs} adds a monitor.
  */
-class ScriptedVxvm extends ScriptedCluster {
+public class ScriptedVxvm extends ScriptedCluster {
 
     private static final String CLEAN_LEAVE = "user initiated stop";
     private static final String NO_VCS = "timeout: failed to run command 'hastatus': No such file or directory";
@@ -32,7 +32,7 @@ class ScriptedVxvm extends ScriptedCluster {
     private int reconfigurations;
     private Instant lastLeave = Instant.EPOCH;
 
-    ScriptedVxvm(Clock clock) {
+    public ScriptedVxvm(Clock clock) {
         super("vx", clock, "vb-1", "vb-2");
         application("batch", "vb-2");
         on(".*ask summary .*", (node, line) -> prints(monitor(new Framed())));
@@ -62,22 +62,22 @@ class ScriptedVxvm extends ScriptedCluster {
         on(".*\nvxclustadm .* startnode", (node, line) -> join(node));
     }
 
-    synchronized boolean isMember(String node) {
+    public synchronized boolean isMember(String node) {
         return members.contains(node);
     }
 
-    synchronized void makeMasterByHand(String node) {
+    public synchronized void makeMasterByHand(String node) {
         master = node;
     }
 
-    synchronized void joinByHand(String node) {
+    public synchronized void joinByHand(String node) {
         members.add(node);
         reasons.remove(node);
         reconfigurations++;
     }
 
     /** Takes the node out with its mount, and without its application. */
-    synchronized void leaveByHand(String node) {
+    public synchronized void leaveByHand(String node) {
         takeOut(node, CLEAN_LEAVE);
         catchUp();
     }
@@ -85,22 +85,22 @@ class ScriptedVxvm extends ScriptedCluster {
     // For a monitor
 
     /** Adds the answers of the cluster monitor to a probe. */
-    Framed monitor(Framed sections) {
+    public Framed monitor(Framed sections) {
         return sections.part("summary", 127, NO_VCS);
     }
 
-    final boolean isLeaving(String node) {
+    public final boolean isLeaving(String node) {
         return leaving.contains(node);
     }
 
-    final boolean isMounted(String node) {
+    public final boolean isMounted(String node) {
         return mounted.contains(node);
     }
 
     // Changes
 
     @Override
-    void catchUp() {
+    public void catchUp() {
         for (String node : List.copyOf(members)) {
             if (!isUp(node)) {
                 takeOut(node, "");
@@ -121,7 +121,7 @@ class ScriptedVxvm extends ScriptedCluster {
         });
     }
 
-    final CommandResult mount(String node) {
+    public final CommandResult mount(String node) {
         mounted.add(node);
         return changed("mount", node);
     }
@@ -133,12 +133,12 @@ class ScriptedVxvm extends ScriptedCluster {
         return unmountEvenIfBusy(node);
     }
 
-    final CommandResult unmountEvenIfBusy(String node) {
+    public final CommandResult unmountEvenIfBusy(String node) {
         mounted.remove(node);
         return changed(has(node, Fault.MOUNT_HELD) ? "forced-unmount" : "unmount", node);
     }
 
-    final CommandResult leave(String node) {
+    public final CommandResult leave(String node) {
         if (has(node, Fault.REFUSES_TO_LEAVE) && isAnyVolumeOpen(node)) {
             return exits(1, "VxVM vxclustadm ERROR V-5-1-9010 Node leave failed: shared volumes are open");
         }
@@ -147,7 +147,7 @@ class ScriptedVxvm extends ScriptedCluster {
         return changed("leave", node);
     }
 
-    final CommandResult join(String node) {
+    public final CommandResult join(String node) {
         changed("join", node);
         if (has(node, Fault.JOIN_TOO_EARLY) || has(node, Fault.JOIN_REFUSED)) {
             reasons.put(node, has(node, Fault.JOIN_REFUSED) ? "protocol version out of range" : "recovery in progress");
@@ -309,14 +309,14 @@ class ScriptedVxvm extends ScriptedCluster {
         return isMounted(node) ? root + "\n/dev/vx/dsk/datadg/datavol /data vxfs rw,cluster" + lock + " 0 0" : root;
     }
 
-    String openFiles(String node) {
+    public String openFiles(String node) {
         String journal = "/dev/vx/rdsk/datadg/journal";
         return (runsBatch(node) ? openFile(4200, "batchd", journal) : "")
                 + (runsDd(node) ? openFile(4201, "dd", journal) : "")
                 + (has(node, Fault.MOUNT_HELD) ? openFile(4202, "rman", "/data/backup") : "");
     }
 
-    static String openFile(int pid, String program, String path) {
+    public static String openFile(int pid, String program, String path) {
         return "p%d\nc%s\nLroot\nf3u\nn%s\n".formatted(pid, program, path);
     }
 

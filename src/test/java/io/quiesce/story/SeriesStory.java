@@ -18,16 +18,16 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The base of the stories about a series. */
-abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
+public abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
 
-    static final String DONE = "End_NodesAreRebooted";
-    static final String LEFT = "End_NodesAreLeft";
+    public static final String DONE = "End_NodesAreRebooted";
+    public static final String LEFT = "End_NodesAreLeft";
 
     @Autowired
-    SeriesControl control;
+    public SeriesControl control;
 
     @LocalServerPort
-    int port;
+    public int port;
 
     @Autowired
     private RuntimeService runtime;
@@ -38,7 +38,7 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     @Autowired
     private ChildRuns children;
 
-    SeriesStory(Function<Clock, C> newHosts) {
+    public SeriesStory(Function<Clock, C> newHosts) {
         super(newHosts);
     }
 
@@ -52,22 +52,22 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
         time.runUntil(() -> false);
     }
 
-    Series series(StoryRun run) {
+    public Series series(StoryRun run) {
         return store.of(run.id()).orElseThrow();
     }
 
-    List<TurnState> states(StoryRun run) {
+    public List<TurnState> states(StoryRun run) {
         return series(run).turns().stream().map(TurnProgress::state).toList();
     }
 
-    List<ChildRun> children(StoryRun run, boolean planOnly) {
+    public List<ChildRun> children(StoryRun run, boolean planOnly) {
         return children.ofParent(run.id()).stream()
                 .filter(child -> child.planOnly() == planOnly)
                 .toList();
     }
 
     /** Lets time pass until this turn has an active run, and returns that. */
-    StoryRun child(StoryRun run, String turn) {
+    public StoryRun child(StoryRun run, String turn) {
         run.until("a run for " + turn, () -> activeChild(run, turn).isPresent());
         TurnProgress running = series(run).first(TurnState.RUNNING).orElseThrow();
         String businessKey =
@@ -83,7 +83,7 @@ abstract class SeriesStory<C extends ScriptedCluster> extends Story<C> {
     }
 
     /** Has the run of a host fail at its reboot, and abandons it. The host is fine afterwards. */
-    void abandon(StoryRun run, String node) {
+    public void abandon(StoryRun run, String node) {
         child(run, node).failsAt("Task_RebootHosts", node).answer("abandon");
         hosts.fix(node, Fault.REFUSES_REBOOT);
     }

@@ -18,18 +18,18 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 
 /** A story in which the state is taken after each run, as in production. */
-abstract class StatusStory<C extends ScriptedCluster> extends Story<C> {
+public abstract class StatusStory<C extends ScriptedCluster> extends Story<C> {
 
     @Autowired
-    ClusterStatus status;
+    public ClusterStatus status;
 
     @Autowired
-    StatusRuns statusRuns;
+    public StatusRuns statusRuns;
 
     @Autowired
-    Cautions cautions;
+    public Cautions cautions;
 
-    StatusStory(Function<Clock, C> newHosts) {
+    public StatusStory(Function<Clock, C> newHosts) {
         super(newHosts);
     }
 
@@ -45,19 +45,19 @@ abstract class StatusStory<C extends ScriptedCluster> extends Story<C> {
         settle();
     }
 
-    ClusterState checkNow() {
+    public ClusterState checkNow() {
         time.pass(Duration.ofSeconds(1));
         status.request(hosts.name(), "operator");
         settle();
         return status.latest(hosts.name()).orElseThrow();
     }
 
-    ClusterState after(StoryRun run) {
+    public ClusterState after(StoryRun run) {
         settle();
         return status.after(run.id()).orElseThrow();
     }
 
-    void settle() {
+    public void settle() {
         for (int round = 0; round < 5 && status.isBeingChecked(hosts.name()); round++) {
             statusRuns.startWhatIsDue();
             time.runWhatIsDue();
@@ -66,7 +66,7 @@ abstract class StatusStory<C extends ScriptedCluster> extends Story<C> {
     }
 
     /** Each entry reads like "db-1: off". */
-    static List<String> cells(ClusterState state) {
+    public static List<String> cells(ClusterState state) {
         return state.problems().stream()
                 .map(CheckResult::nodes)
                 .flatMap(List::stream)

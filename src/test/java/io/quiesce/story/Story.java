@@ -47,10 +47,10 @@ import org.springframework.jdbc.core.simple.JdbcClient;
             "quiesce.work.take-over=1d"
         })
 @Import({StoryWire.class, MovableClock.AsPrimaryBean.class})
-abstract class Story<C extends ScriptedCluster> {
+public abstract class Story<C extends ScriptedCluster> {
 
     /** Longer than a plan stays fresh. */
-    static final Duration PLAN_AGES = Duration.ofMinutes(16);
+    public static final Duration PLAN_AGES = Duration.ofMinutes(16);
 
     /** The tables in which a run leaves something for later runs. */
     private static final List<String> RECORDS = List.of(
@@ -68,10 +68,10 @@ abstract class Story<C extends ScriptedCluster> {
     private final Function<Clock, C> newHosts;
 
     @Autowired
-    JdbcClient jdbc;
+    public JdbcClient jdbc;
 
-    C hosts;
-    Timeline time;
+    public C hosts;
+    public Timeline time;
 
     @LocalServerPort
     private int port;
@@ -87,7 +87,7 @@ abstract class Story<C extends ScriptedCluster> {
 
     private Instant begun;
 
-    Story(Function<Clock, C> newHosts) {
+    public Story(Function<Clock, C> newHosts) {
         this.newHosts = newHosts;
     }
 
@@ -117,19 +117,19 @@ abstract class Story<C extends ScriptedCluster> {
         }
     }
 
-    EngineRest engine() {
+    public EngineRest engine() {
         return new EngineRest(port, identities);
     }
 
-    StoryRun start(String runbook) {
+    public StoryRun start(String runbook) {
         return start(runbook, Map.of());
     }
 
-    StoryRun start(String runbook, Map<String, Object> values) {
+    public StoryRun start(String runbook, Map<String, Object> values) {
         return new StoryRun(Run.start(port, runbook, startValues(values)), port, time, jdbc);
     }
 
-    Desk.Answer tryToStart(String runbook, Map<String, Object> values) {
+    public Desk.Answer tryToStart(String runbook, Map<String, Object> values) {
         return new Desk(port, "operator").start(runbook, startValues(values));
     }
 

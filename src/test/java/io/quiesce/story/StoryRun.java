@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A run in a story. A method that expects something of the run lets time pass until it happens, or fails the test. */
-final class StoryRun {
+public final class StoryRun {
 
     private static final String INSTANCES = "select id_ as id from act_ru_execution where root_proc_inst_id_ = ?";
 
@@ -26,7 +26,7 @@ final class StoryRun {
     private final Timeline time;
     private final JdbcClient jdbc;
 
-    StoryRun(Run run, int port, Timeline time, JdbcClient jdbc) {
+    public StoryRun(Run run, int port, Timeline time, JdbcClient jdbc) {
         this.run = run;
         this.port = port;
         this.time = time;
@@ -34,24 +34,24 @@ final class StoryRun {
     }
 
     /** An open user task. Answers go through the engine's REST API, with the lab's logins. */
-    final class Question {
+    public final class Question {
         private final String path;
 
         private Question(String taskId) {
             this.path = "/engine-rest/task/" + taskId;
         }
 
-        void answer(String choice) {
+        public void answer(String choice) {
             answerAs("operator", choice);
         }
 
-        void answerAs(String person, String choice) {
+        public void answerAs(String person, String choice) {
             Desk.Answer answer = send(person, choice);
             assertThat(answer.status()).as(answer.message()).isEqualTo(204);
         }
 
         /** Asserts that the answer is refused, with these words, and that the question stays open. */
-        Question refuses(String person, String choice, String... words) {
+        public Question refuses(String person, String choice, String... words) {
             Desk.Answer answer = send(person, choice);
             assertThat(answer.status()).as(answer.message()).isBetween(400, 499);
             List.of(words).forEach(word -> assertThat(answer.message()).contains(word));
@@ -60,14 +60,14 @@ final class StoryRun {
         }
 
         /** Asserts that an answer is refused if it also sets this variable. */
-        void refusesWith(String choice, String variable) {
+        public void refusesWith(String choice, String variable) {
             assertThat(send("operator", Map.of("decision", choice, variable, "made-up"))
                             .status())
                     .isBetween(400, 499);
         }
 
         /** Returns the HTTP status of an answer through this endpoint of the task. */
-        int statusOf(String endpoint, String choice) {
+        public int statusOf(String endpoint, String choice) {
             return new Desk(port, "approver")
                     .post(path + "/" + endpoint, Desk.variables(Map.of("decision", choice)))
                     .status();
@@ -82,24 +82,24 @@ final class StoryRun {
         }
 
         /** Asserts the reason of the failure that the question is about. */
-        Question because(FailureReason reason) {
+        public Question because(FailureReason reason) {
             FailureAssert.assertThatVariable(shows("failure").toString()).hasReason(reason);
             return this;
         }
 
         /** The current value of a JSON variable that the form shows. */
-        JsonNode shows(String variable) {
+        public JsonNode shows(String variable) {
             Desk.Answer answer =
                     new Desk(port, "admin").get(path + "/variables/" + variable + "?deserializeValue=false");
             return Json.readTree(variable, answer.body().path("value").asText());
         }
     }
 
-    String id() {
+    public String id() {
         return run.id();
     }
 
-    Question asks(String task) {
+    public Question asks(String task) {
         until("the question " + task, () -> questions().contains(task));
         return new Question(
                 column("select id_ from act_ru_task t, (%s) i where t.proc_inst_id_ = i.id and task_def_key_ = '%s'"
@@ -108,30 +108,30 @@ final class StoryRun {
     }
 
     /** The ids of the open user tasks. */
-    List<String> questions() {
+    public List<String> questions() {
         return column(
                 "select task_def_key_ from act_ru_task t, (%s) i where t.proc_inst_id_ = i.id".formatted(INSTANCES));
     }
 
     /** The findings of the plan that waits for its approval. */
-    ShownFindings findings() {
+    public ShownFindings findings() {
         asks("Task_ApprovePlan");
         return ShownFindings.of(run);
     }
 
-    StoryRun approve() {
+    public StoryRun approve() {
         asks("Task_ApprovePlan").answer("approve");
         return this;
     }
 
     /** The operator chooses a forceful way at this task, and the approver confirms it. */
-    void force(String task, String choice) {
+    public void force(String task, String choice) {
         asks(task).answer(choice);
         asks("Task_ConfirmForce").answerAs("approver", "confirm");
     }
 
     /** Expects the step of this id in the diagram to fail; if objects are given, for exactly these. */
-    Question failsAt(String step, String... objects) {
+    public Question failsAt(String step, String... objects) {
         Question question = asks("Task_ResolveFailure");
         JsonNode failure = question.shows("failure");
         List<String> failedSteps =
@@ -147,13 +147,13 @@ final class StoryRun {
     }
 
     /** Expects the run to reach this end event and to release its cluster lock. */
-    void endsAt(String end) {
+    public void endsAt(String end) {
         reaches(end);
         assertThat(isLocked()).as("cluster lock held").isFalse();
     }
 
     /** Expects the run to reach this end event, and to keep the cluster locked because an effect is unknown. */
-    void endsLockedAt(String end) {
+    public void endsLockedAt(String end) {
         reaches(end);
         assertThat(column("select state from lease where root_id = ?")).containsExactly("unknown");
     }
@@ -164,92 +164,92 @@ final class StoryRun {
     }
 
     /** Lets time pass until the run or one of its phases has reached this element. */
-    void passes(String element) {
+    public void passes(String element) {
         until(element, () -> column("select act_id_ from act_hi_actinst where root_proc_inst_id_ = ?")
                 .contains(element));
     }
 
-    boolean isLocked() {
+    public boolean isLocked() {
         return !column("select cluster from lease where root_id = ?").isEmpty();
     }
 
     /** Lets time pass until the last sample of the named drain lists this object. */
-    void waitsFor(String drain, String object) {
+    public void waitsFor(String drain, String object) {
         until("a wait for " + object, () -> lastSample(drain).contains(object));
     }
 
-    String lastSample(String drain) {
+    public String lastSample(String drain) {
         List<String> samples =
                 column("select rest from sample where root_id = ? and drain = '%s' order by no".formatted(drain));
         return samples.isEmpty() ? "" : samples.get(samples.size() - 1);
     }
 
-    void until(String expected, BooleanSupplier condition) {
+    public void until(String expected, BooleanSupplier condition) {
         assertThat(time.runUntil(condition))
                 .withFailMessage(() -> "expected %s, but %s".formatted(expected, state()))
                 .isTrue();
     }
 
-    void abort() {
+    public void abort() {
         assertThat(run.abort("operator", "the work was called off").status()).isEqualTo(202);
     }
 
     /** An administrator releases the cluster lock that the run has kept. */
-    void giveBack() {
+    public void giveBack() {
         Desk.Answer answer = new Desk(port, "admin").post("/runs/" + id() + "/give-back", Map.of("reason", "checked"));
         assertThat(answer.status()).as(answer.message()).isEqualTo(200);
     }
 
     /** Deletes the run as Cockpit does, and expects the clean-up to release the cluster lock. */
-    void delete() {
+    public void delete() {
         new Desk(port, "admin").delete("/engine-rest/process-instance/" + id() + "?skipCustomListeners=true");
         // a real timer notices the deletion
         await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> time.runUntil(() -> !isLocked()));
     }
 
     /** Starts the runbook that this run's page offers next. */
-    StoryRun next(String runbook) {
+    public StoryRun next(String runbook) {
         return new StoryRun(run.next(runbook), port, time, jdbc);
     }
 
-    void write(Map<String, ?> variables) {
+    public void write(Map<String, ?> variables) {
         run.write(variables);
     }
 
-    String variable(String name) {
+    public String variable(String name) {
         return run.variable(name);
     }
 
     /** The summary on the run's page. */
-    String ending() {
+    public String ending() {
         return run.ending();
     }
 
     /** Reads a route of the run's page, such as {@code live}. */
-    JsonNode page(String route) {
+    public JsonNode page(String route) {
         return new Desk(port, "operator")
                 .get("/runs/%s/%s".formatted(id(), route))
                 .body();
     }
 
     /** The HTTP status with which a route of the run's page answers an auditor. */
-    int statusOf(String route) {
+    public int statusOf(String route) {
         return new Desk(port, "auditor")
                 .get("/runs/%s/%s".formatted(id(), route))
                 .status();
     }
 
-    List<String> notes() {
+    public List<String> notes() {
         return column("select text from note where root_id = ? order by no");
     }
 
     /** Each entry reads like "operator approve". */
-    List<String> decisions() {
+    public List<String> decisions() {
         return column("select person || ' ' || choice from decision where root_id = ? order by no");
     }
 
     /** The first column of a query whose only parameter is the run's id. */
-    List<String> column(String sql) {
+    public List<String> column(String sql) {
         return jdbc.sql(sql).param(id()).query(String.class).list();
     }
 

@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * <p>The job executor and the timers of the steps are off. A run therefore stands still between two calls, and a test
  * can change its hosts without a race.
  */
-final class Timeline {
+public final class Timeline {
 
     /** A run that has not reached the awaited state after this much simulated time never will. */
     private static final Duration HORIZON = Duration.ofHours(2);
@@ -48,7 +48,7 @@ final class Timeline {
     /** A timer or a postponed step. Each round of a loop has the same name. */
     private record Wait(String name, Instant until) {}
 
-    Timeline(ApplicationContext beans) {
+    public Timeline(ApplicationContext beans) {
         beans.getBean(JobExecutor.class).shutdown();
         this.steps = new ManualWork(beans);
         this.jobs = beans.getBean(ManagementService.class);
@@ -60,7 +60,7 @@ final class Timeline {
      * Lets time pass until the condition holds, and returns whether it does. Each round of a polling loop skips at least
      * twice as much as the one before, so a timeout of ten minutes costs ten probes.
      */
-    boolean runUntil(BooleanSupplier condition) {
+    public boolean runUntil(BooleanSupplier condition) {
         Instant horizon = clock.instant().plus(HORIZON);
         Map<String, Duration> strides = new HashMap<>();
         for (runWhatIsDue(); !condition.getAsBoolean(); runWhatIsDue()) {
@@ -80,14 +80,14 @@ final class Timeline {
     }
 
     /** Moves the clock in one jump, and runs what has become due. */
-    void pass(Duration time) {
+    public void pass(Duration time) {
         runWhatIsDue();
         clock.putForward(time);
         runWhatIsDue();
     }
 
     /** Runs jobs and steps until all that remain wait for a time or a person. */
-    void runWhatIsDue() {
+    public void runWhatIsDue() {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         do {
             while (stepsAreBusy()) {

@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.vxvm;
 
 import static io.quiesce.story.ScriptedVcs.CVM;
 import static io.quiesce.story.ScriptedVcs.DATABASE;
@@ -6,6 +6,10 @@ import static io.quiesce.story.ScriptedVcs.MOUNT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.OpenVolumeCode;
 import io.quiesce.vxvm.steps.state.VxvmFailureReason;

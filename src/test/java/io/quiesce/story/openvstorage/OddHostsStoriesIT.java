@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,10 @@ import io.quiesce.hosts.IdentityCode;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.hosts.BmcCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

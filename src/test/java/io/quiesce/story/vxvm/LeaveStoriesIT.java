@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,11 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.plan.CheckCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.CvmCode;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;

@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,10 @@ import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.scenario.openvstorage.EditedShutdown;
 import io.quiesce.steps.support.LeaveOutCode;
+import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;

@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.openvstorage.restart.RestartCode;
 import io.quiesce.steps.hosts.BmcCode;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.Map;
 import org.camunda.bpm.engine.RuntimeService;

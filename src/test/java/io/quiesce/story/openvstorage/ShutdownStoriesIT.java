@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,10 @@ import io.quiesce.basics.Json;
 import io.quiesce.openvstorage.shutdown.ShutdownCode;
 import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

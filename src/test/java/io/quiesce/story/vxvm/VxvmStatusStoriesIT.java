@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.vxvm;
 
 import static io.quiesce.plan.ClusterState.Service.DEGRADED;
 import static io.quiesce.plan.ClusterState.Service.SERVES_DATA;
@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.plan.Caution;
 import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Remedy;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.LeaveCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

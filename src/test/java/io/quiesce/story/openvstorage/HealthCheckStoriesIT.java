@@ -1,7 +1,11 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,13 @@
-package io.quiesce.story;
+package io.quiesce.story.vxvm;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.hosts.IdentityCode;
 import io.quiesce.runbooks.folder.WholeRunbook;
+import io.quiesce.story.ScriptedVxvm;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,13 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.ScriptedServices;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

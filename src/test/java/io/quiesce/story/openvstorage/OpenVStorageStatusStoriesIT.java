@@ -1,10 +1,12 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static io.quiesce.plan.ClusterState.Service.SERVES_NO_DATA;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Remedy;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.StatusStory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.openvstorage.restart.RestartCode;
 import io.quiesce.plan.Caution;
 import io.quiesce.plan.ClusterState;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.StatusStory;
+import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,14 @@
-package io.quiesce.story;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
