@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
+import io.quiesce.steps.series.SeriesFailureReason;
 import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
@@ -18,7 +19,10 @@ class FailureReasonsTest {
     @Test
     void codesAreThePublishedOnes() throws IOException {
         Stream<String> codes = Stream.<FailureReason[]>of(
-                        StepFailureReason.values(), OpenVStorageFailureReason.values(), VxvmFailureReason.values())
+                        StepFailureReason.values(),
+                        OpenVStorageFailureReason.values(),
+                        VxvmFailureReason.values(),
+                        SeriesFailureReason.values())
                 .flatMap(Stream::of)
                 .map(FailureReason::code);
 

@@ -105,10 +105,16 @@ class PublishedTemplatesTest {
             String id = element.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate");
             assertThat(NEWEST)
                     .as("the template of %s", element.getId())
-                    .filteredOn(template -> id(template).equals(id) && !template.has("deprecated"))
+                    .filteredOn(template ->
+                            id(template).equals(id) && (!template.has("deprecated") || mustNotBeSkipped(element)))
                     .singleElement()
                     .satisfies(template -> assertFits(element, template));
         });
+    }
+
+    /** The phase that supersedes the step <i>Run command</i> offers a skip, which must not lead to a reboot. */
+    private static boolean mustNotBeSkipped(Activity element) {
+        return element.getModelInstance().getModelElementById("ceph-drain-host") != null;
     }
 
     /** Applying the template again would change nothing, and no field would show an error. */
@@ -118,6 +124,10 @@ class PublishedTemplatesTest {
                 .isEqualTo(template.path("version").asText());
         Map<JsonNode, String> values = new HashMap<>();
         Setting.of(element).forEach(setting -> values.put(setting.binding().of(setting.name()), setting.value()));
+        // any task or call may name its stage, beside its template
+        values.keySet()
+                .removeIf(binding -> binding.path("type").asText().equals("camunda:property")
+                        && binding.path("name").asText().equals("stage"));
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {
             String value = values.get(property.path("binding"));
