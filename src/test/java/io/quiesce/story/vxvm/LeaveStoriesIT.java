@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A leave does no harm where no monitor controls CVM. There {@code vxclustadm stopnode} waits in the kernel, without limit
  * and with no way back, until the last shared volume is closed.
  */
+@Tag("matrix")
+@Tag("ci")
 class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String LEAVE = "vxvm-clean-leave";
@@ -185,7 +187,6 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     // The master
 
-    @Tag("matrix")
     @Test
     void theMasterComesBackAsTheCfsPrimaryThatItWas() {
         start(LEAVE, Map.of("node", "vb-1")).approve().endsAt(LEFT_CLEANLY);
@@ -196,7 +197,6 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         assertThat(hosts.changes("master")).as("the role stays where it is").containsExactly("vb-2");
     }
 
-    @Tag("matrix")
     @Test
     void aMasterThatCannotHandOverLeavesOnlyIfAPersonSaysSo() {
         hosts.fault("vb-1", Fault.MASTER_BUSY);
@@ -378,7 +378,6 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     // Left, but not cleanly
 
-    @Tag("matrix")
     @Test
     void aNodeThatCrashesWhileItLeavesHasNotLeftCleanly() {
         hosts.fault("vb-1", Fault.RESYNC);
