@@ -7,6 +7,8 @@ import { bytes, clock, duration, moment } from './words.js';
 
 // The server sends at most this many commands at once. If more are needed, the list starts afresh to avoid a gap.
 const MAX_PORTION = 200;
+// The server counts the commands and lists them in two queries, between which more may be sent.
+const OVERLAP = 10;
 const PROBE = /^\s*(?:section|ask) [a-z][a-z0-9-]* (?:timeout -s KILL \d+ )?(.+)$/;
 
 const POWER_REQUESTS = {
@@ -64,7 +66,8 @@ export class CommandList {
     const running = [...this.known.values()].filter(command => !command.ended).map(command => command.no);
     const oldestRunning = Math.min(...running);
     const added = this.count === null ? 0 : live.commandCount - this.count;
-    const limit = added + [...this.known.keys()].filter(number => number >= oldestRunning).length;
+    const changed = added + [...this.known.keys()].filter(number => number >= oldestRunning).length;
+    const limit = this.count === null ? 0 : Math.min(changed + OVERLAP, live.commandCount);
     const before = (live.commands[0]?.no ?? 0) + 1;
     const commands = limit > live.commands.length ? await this.fetchPortion({}, { limit, before }) : live.commands;
     if (commands === null) {
