@@ -8,6 +8,11 @@ public interface Surveyed extends StackPlan {
     /** Returns the findings that a person should read before approving. */
     List<Finding> findings();
 
+    /** Returns how many of the last acts follow the diagram's own steps, which patch and reboot the node. */
+    default int actsAfterReboot() {
+        return 0;
+    }
+
     /** A survey that wraps the plan of its stack. */
     interface WithPlan extends Surveyed {
 

@@ -101,7 +101,7 @@ public final class ApprovedPlan implements ApprovedPlans {
         DrawnPlan own = drawn.of(runId, act -> act);
         Map<String, String> scripts = new HashMap<>(own.scripts());
         scripts.putAll(scriptsOfView);
-        PlanView whole = DrawnPlanView.addTo(view, own);
+        PlanView whole = DrawnPlanView.addTo(view, own, plan.actsAfterReboot());
         String viewDigest = whole.digest();
         String hash = fingerprint(new WholePlan(plan, own.rows()), Optional.of(viewDigest));
         StoredView stored = StoredView.of(whole, hash).withScripts(scripts);

@@ -17,6 +17,11 @@ final class DrawnPlanView {
     private DrawnPlanView() {}
 
     static PlanView addTo(PlanView view, DrawnPlan drawn) {
+        return addTo(view, drawn, 0);
+    }
+
+    /** @param later how many of the stack's last rows follow the drawn steps */
+    static PlanView addTo(PlanView view, DrawnPlan drawn, int later) {
         List<ShownFinding> findings = new ArrayList<>(view.findings());
         // the most severe findings come first
         drawn.findings()
@@ -26,7 +31,7 @@ final class DrawnPlanView {
                 .filter(row -> row.mark() != RowMark.NONE
                         || !drawn.idle().contains(row.details().path()))
                 .toList();
-        return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows), findings);
+        return view.with(view.steps().isEmpty() ? numbered(rows) : around(view.steps(), rows, later), findings);
     }
 
     /** Only a step that is still to come gets a number. */
@@ -43,10 +48,12 @@ final class DrawnPlanView {
     }
 
     /** A stack's rows are not tied to tasks of the diagram, so a drawn step names its predecessor instead. */
-    private static List<PlanRow> around(List<PlanRow> ofStack, List<DrawnRow> rows) {
+    private static List<PlanRow> around(List<PlanRow> ofStack, List<DrawnRow> rows, int later) {
         List<PlanRow> past = new ArrayList<>();
-        List<PlanRow> toCome = new ArrayList<>(ofStack);
+        int reboot = ofStack.size() - later;
+        List<PlanRow> toCome = new ArrayList<>(ofStack.subList(0, reboot));
         rows.forEach(row -> (row.status() == RowStatus.TO_COME ? toCome : past).add(row(row, null, true)));
+        toCome.addAll(ofStack.subList(reboot, ofStack.size()));
         return Stream.concat(past.stream(), toCome.stream()).toList();
     }
 

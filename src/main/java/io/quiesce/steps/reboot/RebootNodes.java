@@ -39,7 +39,7 @@ final class RebootNodes {
         return going.isEmpty()
                 ? Optional.empty()
                 : stacks.stream()
-                        .flatMap(stack -> stack.owedBeforeOff(context, going).stream())
+                        .flatMap(stack -> stack.owedBeforeReboot(context, going).stream())
                         .findFirst()
                         .map(failure -> failure.about(
                                 step, going.stream().map(Target::node).toList()));

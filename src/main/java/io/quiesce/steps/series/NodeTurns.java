@@ -15,6 +15,7 @@ import io.quiesce.series.SeriesStore;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.reboot.RebootNeeded;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.StackSupport;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -32,12 +33,19 @@ final class NodeTurns {
     private final ChildRuns children;
     private final ReadOnlyStarts starts;
     private final CheckResults checks;
+    private final List<StackSupport> stacks;
 
-    NodeTurns(SeriesStore store, ChildRuns children, ReadOnlyStarts starts, CheckResults checks) {
+    NodeTurns(
+            SeriesStore store,
+            ChildRuns children,
+            ReadOnlyStarts starts,
+            CheckResults checks,
+            List<StackSupport> stacks) {
         this.store = store;
         this.children = children;
         this.starts = starts;
         this.checks = checks;
+        this.stacks = stacks;
     }
 
     Listing list(StepContext context, SeriesOrder order) {
@@ -64,7 +72,7 @@ final class NodeTurns {
         notNeeded.forEach(names::remove);
         return new Listing(
                 order.runbook(),
-                TurnOrder.of(nodes(scope, names), options.batchBy(), last(context.runId(), order)),
+                TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),
                 notNeeded,
                 notes(cluster, earlier, notNeeded, names));
     }
@@ -126,9 +134,11 @@ final class NodeTurns {
                 .toList();
     }
 
-    private Map<String, String> last(String runId, SeriesOrder order) {
+    private Map<String, String> last(StepContext context, SeriesOrder order) {
         Map<String, String> last = new HashMap<>();
-        results(runId, order).forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
+        stacks.forEach(stack -> last.putAll(stack.lastInSeries(context)));
+        results(context.runId(), order)
+                .forEach(result -> result.nodes().forEach(node -> last.put(node.name(), node.detail())));
         return last;
     }
 

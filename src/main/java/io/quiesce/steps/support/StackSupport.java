@@ -39,6 +39,19 @@ public interface StackSupport {
         return Optional.empty();
     }
 
+    /** Like {@link #owedBeforeOff}, for a stack that demands more before a patch or a reboot. */
+    default Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
+        return owedBeforeOff(context, going);
+    }
+
+    /**
+     * Asks the hosts which nodes go last in a series. Returns a remark for each, by its name; empty if the run is on
+     * another stack.
+     */
+    default Map<String, String> lastInSeries(StepContext context) {
+        return Map.of();
+    }
+
     /** Removes the run's leftovers from its nodes, other than processes. Safe to repeat. */
     default StackRemains cleanUp(StepContext context) {
         return new StackRemains(List.of(), List.of());
