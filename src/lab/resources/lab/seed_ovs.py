@@ -15,7 +15,7 @@ GIB = 1024 * MIB
 NAMESPACE = uuid.UUID("6f0f4a52-3a7e-4a55-9b7e-0c3a3f1d2b10")
 # Pretended programs: (names, the kinds of node that have them).
 PRETENDED = (
-    ("df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo dpkg-query", lambda node: True),
+    ("df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo dpkg-query apt-get", lambda node: True),
     ("python2.7 python2 python", lambda node: True),
     ("initctl status start stop restart reload", lambda node: node["init"] == "upstart"),
     ("systemctl journalctl", lambda node: node["init"] == "systemd"),
@@ -83,8 +83,9 @@ def services(node, definition, moment):
 
 
 def make_tree(node_dir, node, definition):
-    root = fresh_root(node_dir, node, ("proc/net", "var/log/upstart", "var/log/ovs/volumedriver", "var/log/rabbitmq", "var/log/libvirt", ".faulted"))
+    root = fresh_root(node_dir, node, ("boot", "proc/net", "var/log/upstart", "var/log/ovs/volumedriver", "var/log/rabbitmq", "var/log/libvirt", ".faulted"))
     write_domains(root, node, definition)
+    write(root + "/boot/release", KERNEL[0] + "\n")
     write(root + "/etc/openvstorage_id", node["machineId"] + "\n")
     write(root + "/.faulted/openvstorage_id", "Zz9" + node["machineId"][3:] + "\n")
     for name in ("tcp", "tcp6"):

@@ -59,6 +59,7 @@ quiesce:
         - { name: ledger, running: ledger status, halt: ledger stop, start: ledger start }
     - name: ovs
       stack: open-vstorage
+      reboot: { patch: install-updates, needed: needs-reboot }
       nodes:
         - name: ovs-m1
           address: 127.0.0.1

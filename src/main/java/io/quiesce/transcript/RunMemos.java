@@ -64,6 +64,12 @@ public final class RunMemos {
         }
     }
 
+    /** Deletes a run's memo, if it has one. */
+    public void forget(MemoKind kind, String runId) {
+        String sql = "delete from %s where root_id = ?".formatted(kind.table);
+        transcript.write(() -> jdbc.sql(sql).param(runId).update());
+    }
+
     /** A run's memo, and when it was first written. */
     public record DatedMemo(String runId, Instant madeAt, String body) {}
 

@@ -43,6 +43,8 @@ public enum Fault {
     /** A snapshot that somebody else made is still on its way to the backend. */
     FOREIGN_SNAPSHOT,
     HALTED_VOLUME,
+    /** The transaction log of the node's volume is not in sync. */
+    LOG_CATCHES_UP,
     /** The node's member of the Arakoon cluster voldrv does not answer. */
     ARAKOON_DOWN,
     /** The guests of the node are off again right after their start. */

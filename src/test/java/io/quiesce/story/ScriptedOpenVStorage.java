@@ -7,6 +7,7 @@ import io.quiesce.vxvm.probes.Framed;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +48,8 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Map<String, String> homesOfGuests =
             new HashMap<>(Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3"));
 
+    private final Set<String> holdersOfDisks = new HashSet<>();
+
     /** The name of Quiesce's snapshot on the volume of each node. */
     private final Map<String, String> snapshots = new TreeMap<>();
 
@@ -80,6 +83,18 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         masters.addAll(List.of("ovs-e1", "ovs-e2"));
     }
 
+    public synchronized void setHasVolume(String node, boolean hasVolume) {
+        volumeOwners.remove(node);
+        if (hasVolume) {
+            volumeOwners.add(node);
+        }
+    }
+
+    /** Mounts a disk of the backend on the node. */
+    public synchronized void addDisk(String node) {
+        holdersOfDisks.add(node);
+    }
+
     /** The nodes whose volume has a snapshot of Quiesce. */
     public synchronized Set<String> snapshotsLeft() {
         return Set.copyOf(snapshots.keySet());
@@ -107,7 +122,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 .map(unit -> unit + (services.runs(node, unit) ? "|start/running|100" : "|stop/waiting|"))
                 .collect(Collectors.joining("\n"));
         String type = masters.contains(node) ? "MASTER" : "EXTRA";
-        return new Framed()
+        Framed facts = new Framed()
                 .part(
                         "clock",
                         timeOn(node).getEpochSecond()
@@ -126,8 +141,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 .part("up", "86400.00 336960.00")
                 .part("daemon memcached", services.status(node, "memcached"))
                 .part("daemon nginx", services.status(node, "nginx"))
-                .part("daemon rabbitmq-server", services.status(node, "rabbitmq-server"))
-                .part("disks", 2, "No such file or directory");
+                .part("daemon rabbitmq-server", services.status(node, "rabbitmq-server"));
+        return holdersOfDisks.contains(node)
+                ? facts.part("disks", "asd1").part("disk", "asd1\n/mnt/alba-asd/asd1 is a mountpoint")
+                : facts.part("disks", 2, "No such file or directory");
     }
 
     private Stream<String> units(String node) {
@@ -275,9 +292,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         List<String> ours = Stream.ofNullable(snapshots.get(node)).toList();
         boolean halted = has(node, Fault.HALTED_VOLUME);
         boolean busy = has(node, Fault.FOREIGN_SNAPSHOT) || (!ours.isEmpty() && has(node, Fault.FROZEN_FLUSH));
+        String log = has(node, Fault.LOG_CATCHES_UP) ? "CATCHUP" : "OK_SYNC";
         return switch (phase) {
             case "list" ->
-                Map.of("state", halted ? "halted" : "present", "dtl", "OK_SYNC", "size", 1 << 30, "snapshots", ours);
+                Map.of("state", halted ? "halted" : "present", "dtl", log, "size", 1 << 30, "snapshots", ours);
             case "leftovers" -> Map.of("state", busy ? "pending" : "present", "snapshots", ours);
             case "end" -> deleteSnapshot(node);
             default ->

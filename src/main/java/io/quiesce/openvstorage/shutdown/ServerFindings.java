@@ -56,6 +56,13 @@ public final class ServerFindings {
         return rules.findings.stream().sorted().distinct().toList();
     }
 
+    /** Only the findings about transaction logs that may depend on the server. All of them block. */
+    static List<Finding> ofTransactionLogs(Survey survey, Target server) {
+        ServerFindings rules = new ServerFindings(survey, server);
+        rules.checkTransactionLogs();
+        return rules.findings;
+    }
+
     private void checkRole() {
         if (survey.factsOf(server).stream().anyMatch(facts -> facts.hasRole(OpenVStorage.BACKEND))) {
             findings.add(blocks(server.node(), ServerCode.BACKEND_NODE));

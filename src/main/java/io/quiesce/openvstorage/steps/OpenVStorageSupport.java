@@ -10,9 +10,12 @@ import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
 import io.quiesce.openvstorage.steps.health.CheckEnvironment;
 import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate;
+import io.quiesce.openvstorage.steps.shutdown.RebootGate;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Debt;
+import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackRemains;
 import io.quiesce.steps.support.StackSupport;
@@ -38,28 +41,40 @@ public final class OpenVStorageSupport implements StackSupport {
             Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
             Map.entry("node", StartSetting.NODE),
             Map.entry("vms", StartSetting.choice("vms", "stop", "refuse", "stop")));
+    private static final Map<String, StartSetting> REBOOT_SETTINGS =
+            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE);
+
+    /** Whether a backend can spare a node is not fully known, so a series takes backend nodes only on request. */
+    private static final Map<String, StartSetting> SERIES_SETTINGS = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry(SeriesOptions.ONLY_NODES, SeriesOptions.onlyNodesOr("optional.extra, master")));
 
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.ofEntries(
             Map.entry("open-vstorage-shutdown", SHUTDOWN_SETTINGS),
             Map.entry(SurveyedRestart.RESTART, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
             Map.entry(OpenVStorage.STACK.statusRunbook(), Map.of()),
             Map.entry(CheckEnvironment.HEALTH_CHECK, Map.of("drainLimit", StartSetting.DRAIN_LIMIT)),
-            Map.entry("open-vstorage-stop-server", SERVER_SETTINGS));
+            Map.entry("open-vstorage-stop-server", SERVER_SETTINGS),
+            Map.entry(SurveyedShutdown.REBOOT, REBOOT_SETTINGS),
+            Map.entry("open-vstorage-rolling-reboot", SERIES_SETTINGS));
 
     private final ObjectProvider<ShutdownRecords> records;
     private final ObjectProvider<LeftOnVolumes> leftOnVolumes;
     private final ObjectProvider<OutstandingOfShutdown> owed;
     private final ObjectProvider<PowerOffGate> gate;
+    private final ObjectProvider<RebootGate> rebootGate;
 
     OpenVStorageSupport(
             ObjectProvider<ShutdownRecords> records,
             ObjectProvider<LeftOnVolumes> leftOnVolumes,
             ObjectProvider<OutstandingOfShutdown> owed,
-            ObjectProvider<PowerOffGate> gate) {
+            ObjectProvider<PowerOffGate> gate,
+            ObjectProvider<RebootGate> rebootGate) {
         this.records = records;
         this.leftOnVolumes = leftOnVolumes;
         this.owed = owed;
         this.gate = gate;
+        this.rebootGate = rebootGate;
     }
 
     @Override
@@ -80,6 +95,11 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
         return gate.getObject().owed(context, going);
+    }
+
+    @Override
+    public Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
+        return rebootGate.getObject().owed(context, going);
     }
 
     @Override

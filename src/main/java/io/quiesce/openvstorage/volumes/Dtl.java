@@ -37,7 +37,7 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
         List<Volume> silent = new ArrayList<>();
         for (Volume volume : listing.volumes()) {
             boolean leaves = leaving.equals(listing.holders().get(volume.key()));
-            if (!leaves && volume.takesWrites() && !SAFE.contains(volume.dtl())) {
+            if (!leaves && isUnsafe(volume)) {
                 (volume.reportedByOwner() ? behind : silent).add(volume);
             }
         }
@@ -51,5 +51,24 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
             }
         });
         return new Dtl(behind, silent, notListed);
+    }
+
+    /**
+     * Returns what would keep any node from going next: the keys of volumes whose log is not in sync, and the vPools
+     * and nodes that could not be listed.
+     *
+     * @param known the keys of volumes that were stuck before, which are ignored
+     */
+    public static List<String> notInSync(VolumeSample listing, Set<String> known) {
+        List<String> names = new ArrayList<>(new TreeSet<>(listing.silentPools()));
+        new TreeSet<>(listing.notRead().keySet()).forEach(target -> names.add(target.node()));
+        listing.volumes().stream()
+                .filter(volume -> isUnsafe(volume) && !known.contains(volume.key()))
+                .forEach(volume -> names.add(volume.key()));
+        return names;
+    }
+
+    private static boolean isUnsafe(Volume volume) {
+        return volume.takesWrites() && !SAFE.contains(volume.dtl());
     }
 }

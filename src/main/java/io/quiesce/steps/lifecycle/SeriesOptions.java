@@ -33,7 +33,7 @@ public record SeriesOptions(Map<String, String> settings) {
 
     private static final String PLAN_SERIES = "planSeries";
 
-    private static final String ONLY_NODES = "onlyNodes";
+    public static final String ONLY_NODES = "onlyNodes";
     private static final String ONLY_REMAINING = "onlyRemaining";
     private static final String BATCH_BY = "batchBy";
     private static final String PAUSE_AFTER_FIRST = "pauseAfterFirst";
@@ -44,12 +44,18 @@ public record SeriesOptions(Map<String, String> settings) {
     private static final Duration MAX_PAUSE = Duration.ofDays(1);
 
     private static final Map<String, StartSetting> SETTINGS = Map.of(
-            ONLY_NODES, new StartSetting("", SeriesOptions::checkedNodes),
-            ONLY_REMAINING, StartSetting.choice(ONLY_REMAINING, "true", "false", "false"),
-            BATCH_BY, new StartSetting("", UnaryOperator.identity()),
-            PAUSE_AFTER_FIRST, StartSetting.choice(PAUSE_AFTER_FIRST, "true", "false", "false"),
-            PAUSE_BETWEEN, new StartSetting("", SeriesOptions::checkedPause),
-            NOT_AFTER, new StartSetting("", SeriesOptions::checkedTime));
+            ONLY_NODES,
+            onlyNodesOr(""),
+            ONLY_REMAINING,
+            StartSetting.choice(ONLY_REMAINING, "true", "false", "false"),
+            BATCH_BY,
+            new StartSetting("", UnaryOperator.identity()),
+            PAUSE_AFTER_FIRST,
+            StartSetting.choice(PAUSE_AFTER_FIRST, "true", "false", "false"),
+            PAUSE_BETWEEN,
+            new StartSetting("", SeriesOptions::checkedPause),
+            NOT_AFTER,
+            new StartSetting("", SeriesOptions::checkedTime));
 
     public SeriesOptions {
         settings = Map.copyOf(settings);
@@ -63,6 +69,11 @@ public record SeriesOptions(Map<String, String> settings) {
         Map<String, StartSetting> all = new TreeMap<>(SETTINGS);
         Stream.of(RebootOption.values()).forEach(option -> all.put(option.variable(), option.setting()));
         return all;
+    }
+
+    /** Returns the variable {@code onlyNodes} with a default, for a series that takes some nodes only on request. */
+    public static StartSetting onlyNodesOr(String usual) {
+        return new StartSetting(usual, SeriesOptions::checkedNodes);
     }
 
     /** The selector that narrows the series down. A plain {@code node} counts as one. */

@@ -169,7 +169,7 @@ public final class Fixtures {
         public final Map<Target, Reading<Map<String, MemberState>>> arakoon = new LinkedHashMap<>();
         public final Map<Target, Reading<RabbitState>> rabbit = new LinkedHashMap<>();
         public final Map<Target, Map<String, Reading<ServiceStatus>>> daemons = new LinkedHashMap<>();
-        final Map<Target, Map<String, MountStatus>> disks = new LinkedHashMap<>();
+        public final Map<Target, Map<String, MountStatus>> disks = new LinkedHashMap<>();
         public final Set<Target> off = new LinkedHashSet<>();
 
         public SurveyBuilder() {

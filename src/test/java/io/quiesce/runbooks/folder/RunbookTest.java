@@ -40,7 +40,7 @@ class RunbookTest {
         assertThat(RUNBOOKS)
                 .filteredOn(runbook -> runbook.processes().contains("open-vstorage-health-check"))
                 .extracting(Runbook::id)
-                .containsExactly("open-vstorage-restart", "open-vstorage-health-check");
+                .containsExactly("open-vstorage-reboot-node", "open-vstorage-restart", "open-vstorage-health-check");
     }
 
     @Test

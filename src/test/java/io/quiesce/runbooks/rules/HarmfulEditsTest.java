@@ -95,6 +95,10 @@ class HarmfulEditsTest {
             entry(
                     "a step taken out: open-vstorage-restart, cleanUpRun",
                     "each step before tidies up, and the run names a snapshot that an abort leaves behind"),
+            entry("a step taken out: open-vstorage-reboot-node, renewOldPlan", LOOKS_AFRESH),
+            entry("a phase taken out: open-vstorage-reboot-node, reboot-nodes", LESS_IS_DONE),
+            entry("a condition inverted: open-vstorage-reboot-node, stepsSkipped", ONLY_TOLD),
+            entry("a condition inverted: open-vstorage-reboot-node, asBefore", ONLY_TOLD),
             entry("a step taken out: open-vstorage-restart, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-shutdown, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-stop-server, renewOldPlan", LOOKS_AFRESH),

@@ -102,7 +102,8 @@ class StartVariablesTest {
         assertThat(RUNBOOKS.starts().entrySet())
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)
-                .containsExactlyInAnyOrder("open-vstorage-stop-server", "vxvm-clean-leave", "vxvm-rejoin");
+                .containsExactlyInAnyOrder(
+                        "open-vstorage-stop-server", "open-vstorage-reboot-node", "vxvm-clean-leave", "vxvm-rejoin");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.NodeReboots;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.UnflushedWrites;
@@ -47,6 +48,7 @@ public final class OutstandingOfShutdown {
     private final Decisions decisions;
     private final Drains drains;
     private final Cautions cautions;
+    private final NodeReboots reboots;
 
     OutstandingOfShutdown(
             ApprovedPlan plans,
@@ -55,7 +57,8 @@ public final class OutstandingOfShutdown {
             Transcript transcript,
             Decisions decisions,
             Drains drains,
-            Cautions cautions) {
+            Cautions cautions,
+            NodeReboots reboots) {
         this.plans = plans;
         this.records = records;
         this.healthRecords = healthRecords;
@@ -63,6 +66,7 @@ public final class OutstandingOfShutdown {
         this.decisions = decisions;
         this.drains = drains;
         this.cautions = cautions;
+        this.reboots = reboots;
     }
 
     public List<Debt> of(String runId) {
@@ -78,8 +82,11 @@ public final class OutstandingOfShutdown {
                 .all(isAnyNodeOff(runId), last, last.map(drains::read).orElse(List.of()));
     }
 
+    /** A node that was told to reboot counts until it is back, and can upload its data again. */
     private boolean isAnyNodeOff(String runId) {
-        return !transcript.powerOffRequests(runId).isEmpty();
+        return !transcript.powerOffRequests(runId).isEmpty()
+                || reboots.of(List.of(runId)).stream()
+                        .anyMatch(reboot -> reboot.requestedAt() != null && !reboot.isOver());
     }
 
     private Optional<Sample> lastSample(String runId) {

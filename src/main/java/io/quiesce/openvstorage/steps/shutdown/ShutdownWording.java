@@ -5,10 +5,12 @@ import static io.quiesce.plan.StepKind.change;
 import io.quiesce.lease.Lease;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
+import io.quiesce.openvstorage.shutdown.RebootPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.vms.MachineToStop;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.StepKind;
 import io.quiesce.runbooks.approval.NumberedRows;
 import io.quiesce.runbooks.approval.PlanRow;
 import io.quiesce.runbooks.approval.PlanView;
@@ -19,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Words the plan of a shutdown for its approver. */
+/** Words the plan of a shutdown or a reboot for its approver. */
 final class ShutdownWording {
 
     private ShutdownWording() {}
@@ -32,6 +34,38 @@ final class ShutdownWording {
         return PlanView.of(lease, title, steps(plan), surveyed.findings())
                 .withOthers(fateOfOtherNodes(lease, plan))
                 .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
+    }
+
+    /** The rows have no roles and no counts of volumes, so that a series can merge those of its nodes. */
+    static PlanView ofReboot(Lease lease, SurveyedShutdown surveyed, RebootPlan reboot) {
+        ShutdownPlan plan = surveyed.plan();
+        String node = plan.server();
+        NumberedRows table = new NumberedRows();
+        addRow(
+                table,
+                node,
+                "stop ",
+                plan.machines().stream().map(MachineToStop::name).toList());
+        addRow(
+                table,
+                node,
+                "flush its volumes of ",
+                plan.pools().stream().map(PoolToFlush::vpool).toList());
+        table.add("all", null, change, RebootPlan.CHECK);
+        table.nextNumber();
+        addRow(table, node, "start ", reboot.guestsToStart(plan));
+        table.add("all", null, StepKind.wait, "wait until the transaction logs are in sync");
+        return PlanView.of(lease, "reboot %s of %s".formatted(node, plan.cluster()), table.rows(), surveyed.findings())
+                .withOthers(fateOfOtherNodes(lease, plan))
+                .withGuests(plan.machines().stream().map(ShutdownWording::guest).toList());
+    }
+
+    /** Names all objects, since the plan of a series has no table of guests. */
+    private static void addRow(NumberedRows table, String node, String verb, List<String> objects) {
+        if (!objects.isEmpty()) {
+            table.add(node, null, change, verb + Naming.all(objects));
+            table.nextNumber();
+        }
     }
 
     /** Says what happens to the backend nodes or, in a single-server plan, to all other nodes. */

@@ -28,6 +28,8 @@ public enum OpenVStorageFailureReason implements FailureReason {
     SNAPSHOT_IN_TRANSFER,
     /** Arakoon would lose its quorum without the server. */
     QUORUM_AT_RISK,
+    /** The cluster needs the node for a transaction log, for its backend or for RabbitMQ. */
+    NODE_NEEDED,
     /** A node that the plan powers off earlier is not down. */
     EARLIER_NODE_UP,
     /** The power of a node could not be cut. */

@@ -24,7 +24,7 @@ public final class ShutdownRecords {
     private static final int MAX_READ = 50;
 
     /** A machine or node that has been off for longer than this may be off on purpose. */
-    private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
+    static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
     /** What people skip at the steps with these bean names is left out of the flush and of the power-off. */
     private static final Set<String> LEAVING_OUT =
@@ -62,6 +62,14 @@ public final class ShutdownRecords {
 
     public void change(String runId, UnaryOperator<ShutdownRecord> change) {
         records.change(runId, change);
+    }
+
+    /** Drops the record of a run whose guests run again, so that no restart undoes it and it hides no older one. */
+    public void guestsAreBack(String runId) {
+        ShutdownRecord record = records.of(runId);
+        if (!record.flushed() && record.stopped().isEmpty()) {
+            memos.forget(MemoKind.SHUTDOWN, runId);
+        }
     }
 
     /**

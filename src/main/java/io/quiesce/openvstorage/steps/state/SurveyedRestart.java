@@ -17,10 +17,12 @@ public record SurveyedRestart(RestartPlan plan, List<Finding> findings) implemen
         findings = List.copyOf(findings);
     }
 
-    /** Returns the keys of the problems from before the shutdown, which are left alone. Only a restart knows any. */
+    /** Returns the keys of the problems from before a shutdown or a reboot, which are left alone. */
     public static Set<String> oldProblems(StepContext context) {
         if (!Originals.isOf(context.lease().runbook(), RESTART)) {
-            return Set.of();
+            return Set.copyOf(SurveyedShutdown.ofReboot(context)
+                    .map(SurveyedShutdown::known)
+                    .orElse(List.of()));
         }
         return Set.copyOf(context.approvedPlan(SurveyedRestart.class).plan().known());
     }

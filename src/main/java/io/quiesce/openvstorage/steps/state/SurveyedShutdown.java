@@ -1,29 +1,40 @@
 package io.quiesce.openvstorage.steps.state;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.ServiceUnit;
+import io.quiesce.openvstorage.shutdown.RebootPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.Surveyed;
+import io.quiesce.runbooks.rules.model.Originals;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The result of the survey before a shutdown, stored as the plan of the run.
+ * The result of the survey before a shutdown or a reboot, stored as the plan of the run.
  *
  * @param findings the findings that a person should read before approving
  * @param services the units that ran on each node, for the restart
  * @param roles the role of each node that was up
  * @param known the problems that existed before the shutdown, see {@link Survey#problemKeys}
+ * @param reboot null unless the plan's one server is rebooted instead of powered off
  */
 public record SurveyedShutdown(
         ShutdownPlan plan,
         List<Finding> findings,
         Map<String, List<String>> services,
         Map<String, String> roles,
-        List<String> known)
+        List<String> known,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RebootPlan reboot)
         implements Surveyed.WithPlan {
+
+    public static final String REBOOT = "open-vstorage-reboot-node";
 
     public SurveyedShutdown {
         findings = List.copyOf(findings);
@@ -44,6 +55,36 @@ public record SurveyedShutdown(
             services.put(target.node(), running);
             facts.role().ifPresent(role -> roles.put(target.node(), role.word()));
         });
-        return new SurveyedShutdown(plan, findings, services, roles, List.copyOf(survey.problemKeys()));
+        return new SurveyedShutdown(plan, findings, services, roles, List.copyOf(survey.problemKeys()), null);
+    }
+
+    public SurveyedShutdown withReboot(RebootPlan of) {
+        return new SurveyedShutdown(plan, findings, services, roles, known, of);
+    }
+
+    /** Returns the approved plan of a run that reboots a node; empty for a run of any other runbook. */
+    public static Optional<SurveyedShutdown> ofReboot(StepContext context) {
+        return Originals.isOf(context.lease().runbook(), REBOOT)
+                ? Optional.of(context.approvedPlan(SurveyedShutdown.class))
+                : Optional.empty();
+    }
+
+    @Override
+    public String hash() {
+        return reboot == null ? plan.hash() : reboot.hash(plan);
+    }
+
+    @Override
+    public List<PlannedAct> acts() {
+        return reboot == null ? plan.acts() : reboot.acts(plan);
+    }
+
+    /** The rows for the health check and the transaction logs, and one for all guests. */
+    @Override
+    public int actsAfterReboot() {
+        if (reboot == null) {
+            return 0;
+        }
+        return reboot.guestsToStart(plan).isEmpty() ? 2 : 3;
     }
 }

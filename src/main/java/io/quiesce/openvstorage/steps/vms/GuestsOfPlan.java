@@ -24,6 +24,9 @@ import org.springframework.stereotype.Component;
 @Component
 public final class GuestsOfPlan {
 
+    /** The name under which the counts of running machines are stored. */
+    public static final String DRAIN = "virtual-machines";
+
     /** A person who skips a node at one of these steps accepts that its virtual machines may still run. */
     public static final Set<String> STEPS = Set.of(
             Step.beanOf(RecordRunningVirtualMachines.class),

@@ -3,7 +3,12 @@ package io.quiesce.openvstorage.steps.vms;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.restart.RestartPlan;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.MachineStart;
 import io.quiesce.openvstorage.vms.MachineToStart;
@@ -35,6 +40,21 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
 
     /** The consequence of skipping the machines that do not run. */
     static final String SKIPPING = "These virtual machines stay as they are; the run goes on without them.";
+
+    /** After a reboot these are the machines that the run itself found running, which may be more than planned. */
+    static GuestsToRestart of(StepContext context, ShutdownRecords records) {
+        SurveyedShutdown surveyed = SurveyedShutdown.ofReboot(context).orElse(null);
+        if (surveyed == null) {
+            return of(context.approvedPlan(SurveyedRestart.class).plan());
+        }
+        Set<String> names = new TreeSet<>();
+        records.of(context.runId()).machines().forEach(machine -> names.add(machine.name()));
+        Optional.ofNullable(surveyed.reboot()).ifPresent(reboot -> names.addAll(reboot.leftOff()));
+        Target node = new Target(surveyed.cluster(), surveyed.plan().server());
+        return new GuestsToRestart(
+                names.isEmpty() ? Map.of() : Map.of(node, List.copyOf(names)),
+                new TreeSet<>(OpenVStorage.targets(context.cluster())));
+    }
 
     static GuestsToRestart of(RestartPlan plan) {
         Map<Target, List<String>> byNode = new TreeMap<>();

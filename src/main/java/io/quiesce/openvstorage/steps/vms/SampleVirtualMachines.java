@@ -21,7 +21,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class SampleVirtualMachines implements Step {
 
-    private static final String DRAIN = "virtual-machines";
     private static final String UNIT = "virtual machines";
 
     private final GuestsOfPlan guests;
@@ -39,10 +38,10 @@ final class SampleVirtualMachines implements Step {
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes
-            drains.keep(context, DRAIN, UNIT, rows);
+            drains.keep(context, GuestsOfPlan.DRAIN, UNIT, rows);
             return Outcome.disturbed(machines.failure(
                     name(), "The run goes on without knowing whether virtual machines still run on these nodes."));
         }
-        return drains.sampled(context, DRAIN, UNIT, rows);
+        return drains.sampled(context, GuestsOfPlan.DRAIN, UNIT, rows);
     }
 }

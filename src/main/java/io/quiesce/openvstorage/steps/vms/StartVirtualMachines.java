@@ -7,7 +7,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Failures;
@@ -26,15 +26,16 @@ import org.springframework.stereotype.Component;
 final class StartVirtualMachines implements Step {
 
     private final PresenceProbe presenceProbe;
+    private final ShutdownRecords records;
 
-    StartVirtualMachines(PresenceProbe presenceProbe) {
+    StartVirtualMachines(PresenceProbe presenceProbe, ShutdownRecords records) {
         this.presenceProbe = presenceProbe;
+        this.records = records;
     }
 
     @Override
     public Outcome run(StepContext context) {
-        GuestsToRestart machines =
-                GuestsToRestart.of(context.approvedPlan(SurveyedRestart.class).plan());
+        GuestsToRestart machines = GuestsToRestart.of(context, records);
         if (machines.isEmpty()) {
             return Outcome.done();
         }

@@ -7,7 +7,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
 import java.time.Duration;
@@ -24,19 +24,29 @@ final class WaitForVirtualMachines implements Step {
 
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
 
+    private final ShutdownRecords records;
+
+    WaitForVirtualMachines(ShutdownRecords records) {
+        this.records = records;
+    }
+
     @Override
     public Outcome run(StepContext context) {
-        GuestsToRestart machines =
-                GuestsToRestart.of(context.approvedPlan(SurveyedRestart.class).plan());
+        GuestsToRestart machines = GuestsToRestart.of(context, records);
         if (machines.isEmpty()) {
-            return Outcome.done();
+            return allRun(context);
         }
         if (context.round() == 0) {
             return Outcome.again(FIRST_SECONDS);
         }
         Map<Target, String> problems = machines.notRunning(new VirtualMachines(context.runner()), context.fanOut());
         return problems.isEmpty()
-                ? Outcome.done()
+                ? allRun(context)
                 : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));
+    }
+
+    private Outcome allRun(StepContext context) {
+        records.guestsAreBack(context.runId());
+        return Outcome.done();
     }
 }

@@ -63,7 +63,7 @@ class DestroyVirtualMachinesTest {
                 List.of());
         approved.keep(
                 RUN,
-                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of()),
+                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of(), null),
                 new PlanFixtures.Look(SurveyedShutdown.class),
                 new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
         plans.approve(RUN, "olga");

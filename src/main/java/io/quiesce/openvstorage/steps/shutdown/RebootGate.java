@@ -1,0 +1,93 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.shutdown.RebootFindings;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps any diagram from patching or rebooting an Open vStorage node that is in service, or that the cluster needs. It
+ * asks the hosts anew each time, since a patch or a question may take hours.
+ */
+@Component
+public final class RebootGate {
+
+    private static final String STEP = "Reboot hosts";
+    private static final String SKIPPING = "The node is not rebooted. The run goes on.";
+    private static final int NAMED = 3;
+
+    private final AnyPlan plans;
+    private final EnvironmentProbe probe;
+    private final PowerOffGate powerOff;
+    private final Transcript transcript;
+
+    RebootGate(AnyPlan plans, EnvironmentProbe probe, PowerOffGate powerOff, Transcript transcript) {
+        this.plans = plans;
+        this.probe = probe;
+        this.powerOff = powerOff;
+        this.transcript = transcript;
+    }
+
+    /** Returns empty if the nodes may go, or belong to another stack. */
+    public Optional<Failure> owed(StepContext context, Collection<Target> going) {
+        if (!context.cluster().stack().equals(OpenVStorage.STACK)) {
+            return Optional.empty();
+        }
+        List<String> nodes = going.stream().map(Target::node).toList();
+        if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+                && nodes.equals(List.of(surveyed.plan().server()))) {
+            return owed(context, surveyed.plan()).map(failure -> failure.skippedBy(SKIPPING));
+        }
+        String text = "Only the one node of the plan is flushed, and known to be spare. Reboot each node by a run of "
+                + SurveyedShutdown.REBOOT + ".";
+        return Optional.of(
+                Failure.of(NO_FLUSH_PLANNED, STEP, text).onNodes(nodes).skippedBy("These nodes are not rebooted."));
+    }
+
+    private Optional<Failure> owed(StepContext context, ShutdownPlan plan) {
+        Target node = new Target(plan.cluster(), plan.server());
+        // first, so that guests and quorum are the last things to be read before the command
+        List<Finding> obstacles = new RebootFindings(probe.survey(context.cluster(), context), node).obstacles();
+        return powerOff.owed(context, plan, Set.of(node.node()))
+                .map(PowerOffGate.Owed::failure)
+                .or(() -> earlyFlush(context.runId()))
+                .or(() -> obstacles.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(Failure.of(NODE_NEEDED, STEP, Finding.sentences(obstacles, NAMED))))
+                .map(failure -> failure.onNodes(List.of(node.node())));
+    }
+
+    /** The deployment rules order the steps before a power-off, but know nothing of a stack at the shared reboot. */
+    private Optional<Failure> earlyFlush(String runId) {
+        Optional<Instant> guestsStopped = lastSample(runId, GuestsOfPlan.DRAIN);
+        return lastSample(runId, SampleFlush.DRAIN)
+                .filter(flushed -> guestsStopped.filter(flushed::isBefore).isPresent())
+                .map(flushed -> Failure.of(
+                        FLUSH_UNFINISHED,
+                        STEP,
+                        "The volumes were flushed before the guests had stopped. Draw the flush after their stop."));
+    }
+
+    private Optional<Instant> lastSample(String runId, String drain) {
+        return transcript.samples(runId, drain).stream().map(Sample::at).reduce((earlier, later) -> later);
+    }
+}

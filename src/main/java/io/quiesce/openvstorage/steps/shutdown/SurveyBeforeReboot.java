@@ -1,0 +1,69 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.shutdown.RebootFindings;
+import io.quiesce.openvstorage.shutdown.RebootPlan;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.steps.state.LastShutdown;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.steps.plan.ShownPlan;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for reboot",
+        keywords = {"survey", "plan"},
+        text = "Checks every node without changing anything, and makes the plan for rebooting one. A finding "
+                + "blocks the plan if the cluster cannot spare that node.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeReboot implements PlanSurvey {
+
+    private final EnvironmentProbe probe;
+    private final ApprovedPlan plans;
+    private final HostCheck hosts;
+    private final LastShutdown lastShutdown;
+
+    SurveyBeforeReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, LastShutdown lastShutdown) {
+        this.probe = probe;
+        this.plans = plans;
+        this.hosts = hosts;
+        this.lastShutdown = lastShutdown;
+    }
+
+    @Override
+    public Class<SurveyedShutdown> plan() {
+        return SurveyedShutdown.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Target node = new Target(context.cluster().name(), context.lease().setting("node"));
+        Survey survey = probe.survey(context.cluster(), context);
+        RebootFindings rules = new RebootFindings(survey, node);
+        RebootPlan reboot = new RebootPlan(rules.stillOff(lastShutdown.guestsLeftOff(node, context.now())));
+        List<String> answering =
+                survey.facts().keySet().stream().map(Target::node).toList();
+        List<Finding> findings =
+                hosts.addTo(rules.all(reboot, MasterCount.without(node, survey)), context, answering, List.of());
+
+        SurveyedShutdown plan = SurveyedShutdown.of(ShutdownPlan.ofServer(survey, node), findings, survey)
+                .withReboot(reboot);
+        ShownPlan shown =
+                plans.keep(context.runId(), plan, this, ShutdownWording.ofReboot(context.lease(), plan, reboot));
+        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+}

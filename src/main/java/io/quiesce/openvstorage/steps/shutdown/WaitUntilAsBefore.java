@@ -1,0 +1,66 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.health.Diagnosis;
+import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.volumes.Dtl;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RecordPerRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** A lagging log does not fail the health check, so the guests need not wait for it. The next node must. */
+@Described(
+        name = "Wait until cluster is as before",
+        keywords = {"DTL", "transaction log", "reboot"},
+        text = "After a reboot, waits until the transaction log of every volume is in sync, but not beyond the "
+                + "run's drain limit.",
+        sets =
+                @Described.Sets(
+                        name = "asBefore",
+                        text = "true if the logs are in sync and the health check has passed"),
+        refusesOnly = true,
+        plan = true,
+        needs = {"sampleVirtualMachines", "sampleFlush or force:proceed", "startVirtualMachines"})
+@Component
+final class WaitUntilAsBefore implements Step {
+
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    private static final int NAMED = 5;
+
+    private final EnvironmentProbe probe;
+    private final RecordPerRun<HealthRecord> healthRecords;
+
+    WaitUntilAsBefore(EnvironmentProbe probe, RecordPerRun<HealthRecord> healthRecords) {
+        this.probe = probe;
+        this.healthRecords = healthRecords;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Set<String> known =
+                Set.copyOf(context.approvedPlan(SurveyedShutdown.class).known());
+        if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
+            return Outcome.done(Map.of("asBefore", false));
+        }
+        List<String> behind =
+                Dtl.notInSync(probe.survey(context.cluster(), context).volumeSample(), known);
+        if (!behind.isEmpty()) {
+            if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+                return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+            }
+            context.note(
+                    "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));
+        }
+        return Outcome.done(Map.of("asBefore", behind.isEmpty()));
+    }
+}

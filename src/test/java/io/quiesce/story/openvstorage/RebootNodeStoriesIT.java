@@ -1,0 +1,226 @@
+package io.quiesce.story.openvstorage;
+
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.openvstorage.shutdown.RebootCode;
+import io.quiesce.openvstorage.shutdown.ServerCode;
+import io.quiesce.story.EditedRunbook;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** One node of Open vStorage is rebooted. The guest web01 runs on ovs-e1, and db01 on ovs-m1. */
+@Tag("matrix")
+class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
+
+    private static final String RUNBOOK = "open-vstorage-reboot-node";
+    private static final String BACK = "End_NodeIsBack";
+    private static final String OPEN_ISSUES = "End_NodeIsBackWithOpenIssues";
+    private static final String ABANDONED = "End_RebootAbandoned";
+    private static final String REBOOT = "Task_RebootHosts";
+
+    RebootNodeStoriesIT() {
+        super(ScriptedOpenVStorage::new);
+    }
+
+    private StoryRun reboot(String node) {
+        return start(RUNBOOK, Map.of("node", node, "drainLimit", "PT20S"));
+    }
+
+    /** Returns the approved run of a node, which waits for its flush until the story fixes that. */
+    private StoryRun heldInFlush(String node) {
+        hosts.fault(node, Fault.FROZEN_FLUSH);
+        StoryRun run = reboot(node).approve();
+        run.asks("Task_DecideLongFlush");
+        return run;
+    }
+
+    private List<String> changesWithoutProbes() {
+        return hosts.changes().stream()
+                .filter(change -> !change.startsWith("vpool-probe"))
+                .toList();
+    }
+
+    @Test
+    void aMasterIsDrainedPatchedAndRebootedAndLeavesNothingForARestart() {
+        StoryRun run = start(RUNBOOK, Map.of("node", "ovs-m1", "patch", true, "onlyIfNeeded", true));
+
+        assertThat(run.asks("Task_ApprovePlan").shows("planView").path("steps"))
+                .map(row -> row.path("what").asText().split("\\W")[0])
+                .containsExactly("stop", "flush", "Patch", "Reboot", "check", "start", "wait");
+        run.approve().endsAt(BACK);
+
+        assertThat(changesWithoutProbes())
+                .containsExactly(
+                        "vm-shutdown db01", "snapshot ovs-m1", "patch ovs-m1", "reboot ovs-m1", "vm-start db01");
+        assertThat(hosts.changes("vpool-probe")).contains("ovs-m1");
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+        assertThat(run.decisions()).containsExactly("operator approve");
+        assertThat(run.column("select body from shutdown_record where root_id = ?"))
+                .isEmpty();
+    }
+
+    @Test
+    void aMasterThatTheQuorumNeedsCannotBeApproved() {
+        hosts.fault("ovs-m2", Fault.ARAKOON_DOWN);
+        StoryRun run = reboot("ovs-m1");
+
+        run.findings().assertBlocks(ServerCode.QUORUM_AT_RISK);
+        run.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+
+        run.endsAt("End_PlanWasRejected");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void theRebootWaitsForWhatWentWrongAfterTheApproval() {
+        StoryRun run = heldInFlush("ovs-m1");
+        hosts.startWorkload("db01");
+        hosts.fault("ovs-m2", Fault.ARAKOON_DOWN);
+        hosts.fault("ovs-e2", Fault.LOG_CATCHES_UP);
+        hosts.fix("ovs-m1", Fault.FROZEN_FLUSH);
+
+        StoryRun.Question question = run.failsAt(REBOOT, "ovs-m1").because(GUESTS_MAY_RUN);
+        hosts.stopWorkload("db01");
+        question.answer("retry");
+        question = run.failsAt(REBOOT, "ovs-m1").because(QUORUM_AT_RISK);
+        hosts.fix("ovs-m2", Fault.ARAKOON_DOWN);
+        question.answer("retry");
+        question = run.failsAt(REBOOT, "ovs-m1").because(NODE_NEEDED);
+        hosts.fix("ovs-e2", Fault.LOG_CATCHES_UP);
+        question.answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes("reboot")).isEmpty();
+        assertThat(hosts.runs("db01")).isTrue();
+    }
+
+    private StoryRun.Question failureOfEditedCopy(EditedRunbook runbook, String node) throws IOException {
+        return start(runbook.deploy(engine()), Map.of("node", "ovs-e1"))
+                .approve()
+                .failsAt(REBOOT, node);
+    }
+
+    @Test
+    void noDiagramRebootsAnotherNode() throws IOException {
+        EditedRunbook runbook =
+                new EditedRunbook(RUNBOOK).call("Call_FlushVolumes", "Other", "reboot-nodes", "nodes", "ovs-e2");
+
+        failureOfEditedCopy(runbook, "ovs-e2").because(NO_FLUSH_PLANNED);
+
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void noDiagramRebootsWithoutAFlush() throws IOException {
+        EditedRunbook runbook =
+                new EditedRunbook(RUNBOOK).call("Call_StopVirtualMachines", "Early", "reboot-nodes", "nodes", "node");
+
+        failureOfEditedCopy(runbook, "ovs-e1").because(FLUSH_NOT_BEGUN);
+
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void aFlushBeforeTheGuestsHaveStoppedDoesNotCount() throws IOException {
+        EditedRunbook runbook = new EditedRunbook(RUNBOOK)
+                .call("Start_Approved", "Flush", "flush-volumes")
+                .call("Call_StopVirtualMachines", "Early", "reboot-nodes", "nodes", "node");
+
+        failureOfEditedCopy(runbook, "ovs-e1").because(FLUSH_UNFINISHED);
+
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void aProblemFromBeforeIsExcusedAndANewOneIsNot() {
+        hosts.services.breakDown("ovs-e2", "ovs-workers");
+        StoryRun excused = reboot("ovs-e1");
+        excused.findings().assertHas(RebootCode.OLD_FAULT, "ovs-workers");
+        excused.approve().endsAt(BACK);
+
+        StoryRun run = reboot("ovs-e1").approve();
+        hosts.services.breakDown("ovs-e1", "ovs-workers");
+        run.asks("Task_ResolveServices").answer("accept");
+
+        run.endsAt(OPEN_ISSUES);
+        assertThat(hosts.runs("web01")).isTrue();
+    }
+
+    @Test
+    void aTransactionLogThatLagsHoldsUpTheEndButNotTheGuests() {
+        hosts.fault("ovs-e1", Fault.LOG_CATCHES_UP);
+        StoryRun run = reboot("ovs-e1").approve();
+
+        run.passes("Task_WaitUntilAsBefore");
+        assertThat(hosts.changes("vm-start")).containsExactly("web01");
+
+        run.endsAt(OPEN_ISSUES);
+        assertThat(run.notes()).anyMatch(note -> note.contains("vpool1/ovs-e1"));
+    }
+
+    @Test
+    void theNextRunStartsTheGuestsThatAnAbandonedOneLeftOff() {
+        StoryRun abandoned = reboot("ovs-e1").approve();
+        hosts.services.breakDown("ovs-e1", "ovs-workers");
+        abandoned.asks("Task_ResolveServices").answer("abandon");
+        abandoned.endsAt(ABANDONED);
+        assertThat(hosts.runs("web01")).isFalse();
+        hosts.services.fix("ovs-e1", "ovs-workers");
+
+        StoryRun run = reboot("ovs-e1");
+        run.findings().assertHas(RebootCode.LEFT_OFF, List.of("web01"));
+        run.approve().endsAt(BACK);
+
+        assertThat(hosts.runs("web01")).isTrue();
+    }
+
+    @Test
+    void theRestartUndoesAnAbortedReboot() {
+        StoryRun run = heldInFlush("ovs-e1");
+
+        run.abort();
+        run.endsAt("End_RebootAborted");
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+        run.next("open-vstorage-restart").approve().endsAt("End_EnvironmentIsBack");
+
+        assertThat(hosts.runs("web01")).isTrue();
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void aNodeThatStaysAwayWithUnflushedDataLeavesAWarning() {
+        hosts.fault("ovs-e1", Fault.HANGS_IN_SHUTDOWN);
+        StoryRun run = heldInFlush("ovs-e1");
+        run.force("Task_DecideLongFlush", "proceed");
+
+        run.failsAt(REBOOT, "ovs-e1").answer("abandon");
+
+        run.until("a warning", () -> run.column("select node from caution where root_id = ?")
+                .contains("ovs-e1"));
+    }
+
+    @Test
+    void anOldPlanIsShownAgainForANewGuest() {
+        StoryRun run = reboot("ovs-m3");
+        time.pass(PLAN_AGES);
+        hosts.startWorkload("build01");
+
+        StoryRun.Question again = run.approve().asks("Task_ApprovePlan");
+
+        assertThat(again.shows("planView").toString()).contains("build01");
+        assertThat(hosts.changes()).isEmpty();
+    }
+}

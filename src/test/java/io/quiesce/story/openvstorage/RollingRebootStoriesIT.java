@@ -1,0 +1,91 @@
+package io.quiesce.story.openvstorage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.openvstorage.shutdown.RebootCode;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A rolling reboot of Open vStorage. */
+@Tag("matrix")
+class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
+
+    private static final String RUNBOOK = "open-vstorage-rolling-reboot";
+
+    RollingRebootStoriesIT() {
+        super(ScriptedOpenVStorage::new);
+    }
+
+    @Test
+    void oneApprovalCoversExtrasThenMastersThoughAVolumeMoves() {
+        hosts.setHasVolume("ovs-m3", false);
+        StoryRun run = start(RUNBOOK).approve();
+        child(run, "ovs-e1");
+        hosts.setHasVolume("ovs-m3", true);
+
+        run.endsAt(DONE);
+
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
+        assertThat(hosts.changes("snapshot")).isEqualTo(hosts.changes("reboot"));
+        assertThat(hosts.changes("vm-start")).containsExactly("web01", "db01");
+    }
+
+    @Test
+    void theNextNodeWaitsForTheTransactionLogsAndAsksAboutANewGuest() {
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-m3, ovs-e2")).approve();
+        StoryRun first = child(run, "ovs-e2");
+        first.passes("Task_RebootHosts");
+        hosts.fault("ovs-e1", Fault.LOG_CATCHES_UP);
+        hosts.startWorkload("build01");
+
+        first.passes("Task_WaitUntilAsBefore");
+        time.pass(Duration.ofMinutes(5));
+        assertThat(children(run, false)).hasSize(1);
+        hosts.fix("ovs-e1", Fault.LOG_CATCHES_UP);
+
+        assertThat(child(run, "ovs-m3")
+                        .asks("Task_ApprovePlan")
+                        .shows("planView")
+                        .toString())
+                .contains("build01");
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e2");
+    }
+
+    @Test
+    void aBackendNodeIsTakenByNameIfAnotherNodeHasDisks() {
+        StoryRun rejected = start(RUNBOOK, Map.of("onlyNodes", "ovs-b1"));
+        rejected.findings().assertBlocks(RebootCode.LAST_BACKEND);
+        rejected.asks("Task_ApprovePlan").answer("reject");
+        rejected.endsAt("End_PlanWasRejected");
+        hosts.addDisk("ovs-e2");
+
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-b1"));
+        run.findings().assertHas(RebootCode.HOLDS_DISKS);
+        run.approve().endsAt(DONE);
+
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-b1");
+    }
+
+    @Test
+    void aSeriesIsAbortedSkippedOrAbandoned() {
+        StoryRun aborted = start(RUNBOOK, Map.of("onlyNodes", "ovs-e2"));
+        aborted.abort();
+        aborted.endsAt("End_RebootAborted");
+
+        Map.of("skip", LEFT, "abandon", "End_RebootAbandoned").forEach((choice, end) -> {
+            hosts.fault("ovs-e2", Fault.REFUSES_REBOOT);
+            StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-e2")).approve();
+            abandon(run, "ovs-e2");
+            run.failsAt("Task_RunSeries", "ovs-e2").answer(choice);
+            run.endsAt(end);
+        });
+
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+}
