@@ -108,3 +108,11 @@ quiesce:
           running: pgrep -u report -x reportd
           halt: service reportd stop
           start: service reportd start
+
+  # A site goes down tier by tier, and comes up in reverse. VxVM has no shutdown, so vx-east stays on.
+  sites:
+    - name: east
+      tiers:
+        - [web]
+        - [ceph-east, ovs-east, vx-east]
+      battery: 15m

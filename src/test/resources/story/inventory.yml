@@ -109,3 +109,8 @@ quiesce:
           power: { redfish: { url: "https://127.0.0.1:10215", user: admin, password-file: no-password } }
       applications:
         - { name: batch, running: batch status, halt: batch stop, start: batch start }
+  sites:
+    - name: campus
+      tiers: [[hosts], [ceph, ovs, vx]]
+      battery: 10m
+      schedule: { readiness: [{ runbook: site-shutdown, cron: "0 0 29 2 *" }] }

@@ -15,6 +15,9 @@ import java.util.List;
 /** Writes the files for an engine: the inventory of nodes and management controllers, and the trusted host keys. */
 final class LabInventoryFiles {
 
+    private static final List<List<String>> SITE_TIERS =
+            List.of(List.of("hosts-lab"), List.of("ceph-lab", "ovs-lab", "vx-lab"));
+
     private LabInventoryFiles() {}
 
     static void write(Path directory, List<LabCluster> clusters, ControllerAccess access) {
@@ -41,6 +44,7 @@ final class LabInventoryFiles {
         StringBuilder yaml = new StringBuilder("# The pretended clusters of the lab; written anew at each start.\n");
         yaml.append("quiesce:\n  ssh: { user: root, identity: %s, known-hosts: %s, connect-timeout: 5s }\n"
                 .formatted(quoted(directory.resolve("identity")), quoted(directory.resolve("known_hosts"))));
+        appendSite(yaml, clusters);
         yaml.append("  clusters:\n");
         for (LabCluster cluster : clusters) {
             ObjectNode description = cluster.description();
@@ -55,7 +59,25 @@ final class LabInventoryFiles {
             appendApplications(yaml, description.path("applications"));
             appendSchedule(yaml, cluster);
         }
+
         return yaml.toString();
+    }
+
+    /** Its readiness waits for the full hour, since the clusters' own checks keep a fresh lab busy. */
+    private static void appendSite(StringBuilder yaml, List<LabCluster> clusters) {
+        List<String> names = clusters.stream().map(LabCluster::name).toList();
+        if (SITE_TIERS.stream().allMatch(names::containsAll)) {
+            yaml.append(
+                    """
+                    sites:
+                      - name: site-lab
+                        tiers: %s
+                        battery: 15m
+                        schedule: { readiness: [{ runbook: site-shutdown, cron: "0 * * * *" }] }
+                    """
+                            .formatted(SITE_TIERS)
+                            .indent(2));
+        }
     }
 
     private static String nodeEntry(LabNode node, List<String> roles, ControllerAccess access) {

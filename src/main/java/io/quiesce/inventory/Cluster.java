@@ -1,5 +1,6 @@
 package io.quiesce.inventory;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param vpools the vPools of an Open vStorage environment; empty for another stack
  * @param applications programs that use the storage and that no cluster monitor manages, in halting order
  * @param facts named values for this cluster's runbooks; each name has one or more values
+ * @param battery how long the cluster has for a shutdown when the power fails
  */
 public record Cluster(
         String name,
@@ -18,7 +20,8 @@ public record Cluster(
         List<VPool> vpools,
         List<Application> applications,
         Map<String, List<String>> facts,
-        Schedule schedule) {
+        Schedule schedule,
+        Optional<Duration> battery) {
 
     public Cluster {
         Names.require("cluster", name);
@@ -28,7 +31,7 @@ public record Cluster(
         facts = Map.copyOf(facts);
     }
 
-    /** A cluster without a schedule. */
+    /** A cluster without a schedule and a battery time. */
     public Cluster(
             String name,
             Stack stack,
@@ -36,7 +39,7 @@ public record Cluster(
             List<VPool> vpools,
             List<Application> applications,
             Map<String, List<String>> facts) {
-        this(name, stack, nodes, vpools, applications, facts, Schedule.NONE);
+        this(name, stack, nodes, vpools, applications, facts, Schedule.NONE, Optional.empty());
     }
 
     /** A cluster without facts. */

@@ -63,6 +63,11 @@ public record Stack(
         return id + STATUS;
     }
 
+    /** The id of the runbook that a power failure starts. It need not be deployed. */
+    public String shutdownRunbook() {
+        return id + "-shutdown";
+    }
+
     public boolean isStatusRunbook(String runbook) {
         return runbook.equals(statusRunbook()) || runbook.equals(GENERIC_STATUS);
     }

@@ -1,5 +1,7 @@
 package io.quiesce.lease;
 
+import io.quiesce.basics.Json;
+import io.quiesce.plan.Finding;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -31,6 +33,12 @@ public final class ChildRuns {
             left join read_only_run r on r.root_id = c.child_id
             where c.child_id is not null and\s""";
 
+    /** Like {@link #IDS}, without the children of a site: each of those is a run in the history of its own cluster. */
+    public static final String IDS_OF_NODES =
+            """
+            (select child_id from child_run k where child_id is not null
+                and not exists (select 1 from series s where s.root_id = k.parent_id and s.cluster <> k.cluster))""";
+
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -47,11 +55,12 @@ public final class ChildRuns {
     public void announce(String parentId, String turn, String variables, @Nullable PlannedChild planned) {
         jdbc.sql(
                         """
-                        insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash)
-                        values (?, ?, ?, ?, ?, ?)""")
+                        insert into child_run (parent_id, turn, variables, started_at, planned_id, planned_hash, only_noted)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
                 .params(parentId, turn, variables, OffsetDateTime.now(clock))
                 .param(planned == null ? null : planned.runId())
                 .param(planned == null ? null : planned.hash())
+                .param(Json.write(planned == null ? List.of() : planned.onlyNoted()))
                 .update();
     }
 
@@ -120,6 +129,10 @@ public final class ChildRuns {
 
     private static @Nullable PlannedChild planned(ResultSet row) throws SQLException {
         String id = row.getString("planned_id");
-        return id == null ? null : new PlannedChild(id, row.getString("planned_hash"));
+        if (id == null) {
+            return null;
+        }
+        Finding[] onlyNoted = Json.read("the notes of a child run", row.getString("only_noted"), Finding[].class);
+        return new PlannedChild(id, row.getString("planned_hash"), List.of(onlyNoted));
     }
 }

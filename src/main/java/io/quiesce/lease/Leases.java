@@ -6,9 +6,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +41,24 @@ public final class Leases {
      * @throws LeaseHeld if another run holds it; a lease whose run no longer exists is taken over, with a note
      */
     public void take(Lease lease) {
-        clearRow(lease.cluster(), lease.runId());
-        clearRow(loanKey(lease.cluster()), lease.runId());
-        insert(lease.cluster(), lease, null);
+        clear(lease.cluster(), lease.runId());
+        insert(lease.cluster(), lease, null, null);
+    }
+
+    /**
+     * Takes the clusters of a site for the run that holds it. They are released with the site.
+     *
+     * @throws LeaseHeld if another run holds one; the caller must then roll its transaction back
+     */
+    public void takeFor(Lease site, Collection<String> clusters) {
+        // two runs that insert in the same order cannot deadlock
+        for (String cluster : new TreeSet<>(clusters)) {
+            clear(cluster, site.runId());
+            String rowId = UUID.randomUUID().toString();
+            Lease row = new Lease(
+                    cluster, rowId, site.runbook(), site.person(), site.reason(), site.settings(), site.takenAt());
+            insert(cluster, row, null, site.runId());
+        }
     }
 
     /**
@@ -58,7 +77,7 @@ public final class Leases {
             throw LeaseHeld.notLent(cluster, parentId);
         }
         clearRow(loanKey(cluster), lease.runId());
-        insert(loanKey(cluster), lease, parentId);
+        insert(loanKey(cluster), lease, parentId, null);
     }
 
     /** Lets no further child borrow from the run. */
@@ -71,6 +90,11 @@ public final class Leases {
     /** No name of a cluster has a space. */
     private static String loanKey(String cluster) {
         return cluster + " lent";
+    }
+
+    private void clear(String cluster, String forRun) {
+        clearRow(cluster, forRun);
+        clearRow(loanKey(cluster), forRun);
     }
 
     private void clearRow(String key, String forRun) {
@@ -100,16 +124,17 @@ public final class Leases {
                 : Optional.empty();
     }
 
-    private void insert(String key, Lease lease, @Nullable String lender) {
+    private void insert(String key, Lease lease, @Nullable String lender, @Nullable String siteRun) {
         try {
             jdbc.sql(
                             """
                             insert into lease (lock_key, cluster, root_id, runbook, person, reason, settings, taken_at,
-                                lender, state)
-                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
+                                lender, site_run, state)
+                            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 'held')""")
                     .params(key, lease.cluster(), lease.runId(), lease.runbook(), lease.person(), lease.reason())
                     .params(Json.write(lease.settings()), lease.takenAt().atOffset(ZoneOffset.UTC))
                     .param(lender)
+                    .param(siteRun)
                     .update();
         } catch (DuplicateKeyException raced) {
             throw new LeaseHeld(lease.cluster());
@@ -133,7 +158,7 @@ public final class Leases {
 
     /** Returns the lock of each run that holds or has borrowed one. */
     public List<Lease> ofAllRuns() {
-        return select("select * from lease").list();
+        return select("select * from lease where site_run is null").list();
     }
 
     /**
@@ -143,7 +168,9 @@ public final class Leases {
      */
     public Lease ofRun(String runId) {
         return ofRunIfAny(runId)
-                .or(() -> select("select * from read_only_run where root_id = ?", runId)
+                .or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
+                        .param(runId)
+                        .query(Leases::read)
                         .optional())
                 .orElseThrow(() -> new IllegalStateException(
                         "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
@@ -229,13 +256,20 @@ public final class Leases {
     }
 
     private JdbcClient.MappedQuerySpec<Lease> select(String sql, Object... values) {
-        return jdbc.sql(sql).params(values).query(Leases::read);
+        return jdbc.sql(sql)
+                .params(values)
+                .query((row, index) ->
+                        read(row, Objects.requireNonNullElse(row.getString("site_run"), row.getString("root_id"))));
     }
 
     static Lease read(ResultSet row, int index) throws SQLException {
+        return read(row, row.getString("root_id"));
+    }
+
+    private static Lease read(ResultSet row, String runId) throws SQLException {
         return new Lease(
                 row.getString("cluster"),
-                row.getString("root_id"),
+                runId,
                 row.getString("runbook"),
                 row.getString("person"),
                 row.getString("reason"),

@@ -120,7 +120,7 @@ final class Gauges implements MultiCollector {
     }
 
     private String clusterLabel(String cluster) {
-        return inventory.cluster(cluster).isPresent() ? cluster : OTHER;
+        return inventory.clusterOrSite(cluster).isPresent() ? cluster : OTHER;
     }
 
     private static GaugeSnapshot gauges(String name, String help, Map<Labels, Long> numbers) {

@@ -3,6 +3,7 @@ package io.quiesce.plan;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Work that a run still owes at its end: an unfulfilled promise of its plan, or a change that it did not undo.
@@ -22,6 +23,14 @@ public record Debt(DebtKind kind, int number, List<String> things) {
     /** Returns a debt that names all these objects; empty if there are none. */
     public static Optional<Debt> of(DebtKind kind, Collection<String> things) {
         return things.isEmpty() ? Optional.empty() : Optional.of(new Debt(kind, things.size(), List.copyOf(things)));
+    }
+
+    /** Adds a debt of the same kind. */
+    public Debt plus(Debt other) {
+        return new Debt(
+                kind,
+                number + other.number,
+                Stream.concat(things.stream(), other.things.stream()).toList());
     }
 
     /** Such as {@code 3 volumes were not flushed}. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the gravest finding, or why no plan could be made; empty if the answer is {@code READY}
  * @param runId empty if the run could not be started
  * @param lastReadyAt null if the runbook has never been ready
+ * @param lastRunSeconds how long the last real run that ended well took, from its approval on; null if there is none
  */
 public record Readiness(
         String cluster,
@@ -20,7 +21,8 @@ public record Readiness(
         String reason,
         String runId,
         Instant checkedAt,
-        @Nullable Instant lastReadyAt) {
+        @Nullable Instant lastReadyAt,
+        @Nullable Long lastRunSeconds) {
 
     /** What the plan says. */
     public enum Answer {

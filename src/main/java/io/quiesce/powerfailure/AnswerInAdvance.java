@@ -88,10 +88,10 @@ final class AnswerInAdvance {
         boolean isPlan = form.isPresent() && form.get().question().equals(APPROVE_PLAN);
         boolean isPowerAway = question.back() == null;
         if (isPowerAway && isPlan) {
-            plan.approve(question, lease).ifPresent(refusal -> raiseAlarm(question, lease, form, Optional.of(refusal)));
+            plan.approve(question).ifPresent(refusal -> raiseAlarm(question, lease, form, Optional.of(refusal)));
         } else if (isPowerAway) {
             raiseAlarm(question, lease, form, Optional.empty());
-        } else if (isPlan && question.begunByIt()) {
+        } else if (isPlan && question.begunByIt() && question.asker().equals(question.run())) {
             plan.reject(question);
         } else {
             // people answer all other questions, without an alarm
@@ -102,15 +102,16 @@ final class AnswerInAdvance {
     /** Raises an alarm, and another after each new report. The people alerted an hour ago may have gone home. */
     private void raiseAlarm(
             PowerFailureQuestion question, Lease lease, Optional<TaskQuestion> form, Optional<String> refusal) {
+        String cluster = leases.ofRunIfAny(question.asker()).orElse(lease).cluster();
         String sentence = form.isPresent()
-                ? PlainQuestion.of(lease.cluster(), question.name(), form.get()).sentence()
+                ? PlainQuestion.of(cluster, question.name(), form.get()).sentence()
                 : question.name();
         transaction.executeWithoutResult(status -> {
             runs.take(question);
-            refusal.ifPresent(why -> transcript.note(question.run(), "The plan is not approved in advance. " + why));
+            refusal.ifPresent(why -> transcript.note(question.asker(), "The plan is not approved in advance. " + why));
             alarm.raise(
                     question.task() + "-" + question.reported().toEpochMilli(),
-                    question.run(),
+                    question.asker(),
                     lease.cluster(),
                     "The power fails, and the shutdown needs an answer: " + sentence,
                     refusal.orElse(""));

@@ -2,8 +2,6 @@ package io.quiesce.powerfailure;
 
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Role;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.steps.hosts.PresenceProbe;
@@ -21,29 +19,17 @@ import org.springframework.stereotype.Component;
 @Component
 final class NodeProbes {
 
-    private static final Role BACKEND = new Role("backend");
-
     /** Takes the place of a step's id in the transcript. */
     private static final String STEP = "Power failure";
 
-    private final Inventory inventory;
     private final PresenceProbe presenceProbe;
     private final Transcript transcript;
     private final CommandRunner wire;
 
-    NodeProbes(Inventory inventory, PresenceProbe presenceProbe, Transcript transcript, CommandRunner wire) {
-        this.inventory = inventory;
+    NodeProbes(PresenceProbe presenceProbe, Transcript transcript, CommandRunner wire) {
         this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.wire = wire;
-    }
-
-    /** Returns the nodes that a shutdown of the cluster powers off, according to the inventory. */
-    List<Target> nodesToPowerOff(String cluster, boolean backendToo) {
-        return inventory.require(cluster).nodes().stream()
-                .filter(node -> backendToo || !node.roles().contains(BACKEND))
-                .map(node -> new Target(cluster, node.name()))
-                .toList();
     }
 
     /** Whether all of these nodes pass the test. Probes one node first, so that a running cluster is not kept waiting. */

@@ -23,10 +23,11 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     private static final String OPEN_QUESTIONS =
             """
-            select r.*, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
+            select r.*, E.ROOT_PROC_INST_ID_ as asker, T.ID_ as task, coalesce(T.NAME_, T.TASK_DEF_KEY_, '') as name
             from ACT_RU_TASK T
             join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
-            join power_failure_run r on r.root_id = E.ROOT_PROC_INST_ID_
+            left join child_run c on c.child_id = E.ROOT_PROC_INST_ID_
+            join power_failure_run r on r.root_id = coalesce(c.parent_id, E.ROOT_PROC_INST_ID_)
             where r.reported_at > ? and %s
             order by T.CREATE_TIME_, T.ID_""";
 
@@ -84,6 +85,24 @@ final class PowerFailureRuns implements AutomaticAnswers {
                 .list();
     }
 
+    /** A power failure that is not over. */
+    record Outage(String cluster, Instant failedAt, Instant reportedAt) {}
+
+    /** Returns the ongoing failure that was reported for this run or its parent. Locks it like {@link #lock}. */
+    Optional<Outage> lockOutage(String run) {
+        String sql =
+                """
+                select * from power_failure_run where back_at is null
+                and root_id = coalesce((select parent_id from child_run where child_id = ?), ?) for update""";
+        return jdbc.sql(sql)
+                .params(run, run)
+                .query((row, index) -> new Outage(
+                        row.getString("cluster"),
+                        row.getObject("failed_at", OffsetDateTime.class).toInstant(),
+                        row.getObject("reported_at", OffsetDateTime.class).toInstant()))
+                .optional();
+    }
+
     /** Records that the cluster's power is back. Returns the runs, active or not, for which it was still out. */
     List<String> back(String cluster, String person) {
         // the lock waits for an engine that is taking a question just now
@@ -137,7 +156,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
      */
     List<PowerFailureQuestion> unansweredPlans(Instant reportedSince, int maxReplacements) {
         String condition = IS_HANDLED
-                + " and T.TASK_DEF_KEY_ = ? and T.ASSIGNEE_ is null"
+                + " and T.TASK_DEF_KEY_ = ? and T.ASSIGNEE_ is null and c.child_id is null"
                 + " and r.begun_by_it and r.back_at is null and r.replaced_runs < ?";
         return openQuestions(
                 condition, reportedSince.atOffset(ZoneOffset.UTC), AnswerInAdvance.APPROVE_PLAN, maxReplacements);
@@ -146,13 +165,16 @@ final class PowerFailureRuns implements AutomaticAnswers {
     private List<PowerFailureQuestion> openQuestions(String condition, Object... values) {
         return jdbc.sql(OPEN_QUESTIONS.formatted(condition))
                 .params(values)
-                .query((row, index) -> question(row, row.getString("task"), row.getString("name")))
+                .query((row, index) ->
+                        question(row, row.getString("asker"), row.getString("task"), row.getString("name")))
                 .list();
     }
 
-    private static PowerFailureQuestion question(ResultSet row, String task, String name) throws SQLException {
+    private static PowerFailureQuestion question(ResultSet row, String asker, String task, String name)
+            throws SQLException {
         return new PowerFailureQuestion(
                 row.getString("root_id"),
+                asker,
                 task,
                 name,
                 row.getBoolean("begun_by_it"),
@@ -171,7 +193,7 @@ final class PowerFailureRuns implements AutomaticAnswers {
     void take(PowerFailureQuestion question) {
         PowerFailureQuestion current = jdbc.sql("select * from power_failure_run where root_id = ? for update")
                 .param(question.run())
-                .query((row, index) -> question(row, question.task(), question.name()))
+                .query((row, index) -> question(row, question.asker(), question.task(), question.name()))
                 .single();
         if (!current.equals(question)) {
             throw new OutdatedReport(question.run());

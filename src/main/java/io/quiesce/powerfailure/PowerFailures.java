@@ -23,7 +23,7 @@ public final class PowerFailures {
         this.onBehalf = onBehalf;
     }
 
-    /** Returns the clusters that Quiesce can shut down by itself. */
+    /** Returns the clusters and sites that Quiesce can shut down by itself. */
     public List<String> clusters() {
         return shutdowns.clusters();
     }

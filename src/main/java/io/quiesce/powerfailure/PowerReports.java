@@ -37,6 +37,7 @@ final class PowerReports {
     private final OnBehalf onBehalf;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final ShutdownParts parts;
 
     PowerReports(
             PowerFailureRows failures,
@@ -46,7 +47,8 @@ final class PowerReports {
             PowerAlarms alarms,
             OnBehalf onBehalf,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock,
+            ShutdownParts parts) {
         this.failures = failures;
         this.runs = runs;
         this.shutdowns = shutdowns;
@@ -55,6 +57,7 @@ final class PowerReports {
         this.onBehalf = onBehalf;
         this.transaction = transaction;
         this.clock = clock;
+        this.parts = parts;
     }
 
     /** Whether a report of the script of earlier releases would, at this moment, be its automatic retry. */
@@ -84,6 +87,10 @@ final class PowerReports {
             return refused(report, "Quiesce does not know how to shut this cluster down.");
         }
         return join(report, isRetry)
+                .or(() -> shutdowns
+                        .ofSite(cluster)
+                        .map(run ->
+                                report.outcome(ReportState.running, run, "The shutdown of its site is on its way.")))
                 .or(() -> runs.latest(cluster).flatMap(last -> after(last, report, isRetry, endedWell)))
                 .orElseGet(() -> start(report));
     }
@@ -96,7 +103,8 @@ final class PowerReports {
             // a concurrent report may have started this run just now
             return join(report, isRetry).or(() -> Optional.of(ignored(report, last.id(), STOPPED)));
         }
-        List<Target> nodes = probes.nodesToPowerOff(report.cluster(), shutdowns.includesBackend(report.cluster()));
+        List<Target> nodes =
+                parts.nodesToPowerOff(report.cluster(), last.id(), shutdowns.includesBackend(report.cluster()));
         // silence counts without a BMC's word only for nodes that were shut down during this very failure
         if (probes.all(nodes, isSameFailure ? Sighting::isDown : Sighting::isProvedOff, last.id(), report.person())) {
             return Optional.of(report.outcome(ReportState.off, last.id(), "The cluster is off already."));

@@ -4,6 +4,8 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.transcript.Decisions;
@@ -11,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.stereotype.Component;
 
@@ -28,6 +32,7 @@ final class ShutdownRuns {
     private final Leases leases;
     private final Decisions decisions;
     private final RuntimeService runtime;
+    private final Plans plans;
 
     ShutdownRuns(
             Inventory inventory,
@@ -36,7 +41,8 @@ final class ShutdownRuns {
             Approvals approvals,
             Leases leases,
             Decisions decisions,
-            RuntimeService runtime) {
+            RuntimeService runtime,
+            Plans plans) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
@@ -44,27 +50,43 @@ final class ShutdownRuns {
         this.leases = leases;
         this.decisions = decisions;
         this.runtime = runtime;
+        this.plans = plans;
     }
 
-    /** Returns the clusters with a runbook that shuts them down by a plan and needs only the usual start form. */
+    /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
     List<String> clusters() {
-        return inventory.clusters().stream()
-                .filter(cluster -> runbooks.starts().containsKey(runbook(cluster)))
-                .filter(cluster -> !further.areAskedBy(runbook(cluster)))
+        List<Cluster> all = inventory.clustersAndSites();
+        Set<String> unattended = all.stream()
+                .map(ShutdownRuns::runbook)
+                .distinct()
+                .filter(runbook -> runbooks.starts().containsKey(runbook) || further.hasPlan(runbook))
+                .filter(runbook -> !further.areAskedBy(runbook))
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(cluster -> unattended.contains(runbook(cluster)))
                 .map(Cluster::name)
                 .toList();
     }
 
     private static String runbook(Cluster cluster) {
-        return cluster.stack().id() + "-shutdown";
+        return cluster.stack().shutdownRunbook();
     }
 
     Optional<String> running(String cluster) {
-        Optional<String> shutdown = inventory.cluster(cluster).map(ShutdownRuns::runbook);
+        Optional<String> shutdown = inventory.clusterOrSite(cluster).map(ShutdownRuns::runbook);
         return leases.of(cluster)
                 .filter(lease -> shutdown.equals(Optional.of(lease.runbook())))
                 .map(Lease::runId)
                 .filter(leases::runExists);
+    }
+
+    /** Returns the approved shutdown of a site that holds this cluster. */
+    Optional<String> ofSite(String cluster) {
+        return leases.of(cluster)
+                .flatMap(held -> leases.ofRunIfAny(held.runId()))
+                .flatMap(holder -> inventory.site(holder.cluster()))
+                .flatMap(site -> running(site.name()))
+                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent() && !isAborted(run));
     }
 
     boolean isAborted(String run) {
@@ -82,10 +104,14 @@ final class ShutdownRuns {
         variables.put("cluster", cluster);
         variables.put("reason", "The power fails, as %s reported.".formatted(person));
         variables.put("drainLimit", ASK_AFTER);
-        if (includesBackend(cluster)) {
+        String runbook = runbook(inventory.require(cluster));
+        // one approval can name clusters of several stacks, and only some have backend nodes
+        if (includesBackend(cluster)
+                && runbooks.startOf(runbook)
+                        .filter(start -> start.takes("powerOffBackend"))
+                        .isPresent()) {
             variables.put("powerOffBackend", true);
         }
-        String runbook = runbook(inventory.require(cluster));
         return runtime.startProcessInstanceByKey(runbook, variables).getId();
     }
 }

@@ -8,7 +8,6 @@ import io.quiesce.lease.Plans;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.power.PowerState.PowerUnknown;
-import io.quiesce.steps.plan.PlanBody;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -66,6 +65,8 @@ final class SilentBmcs implements DisposableBean {
     /** The runs in which a BMC refused the login. More tries would only get the account locked. */
     private final Set<String> loginRefused = ConcurrentHashMap.newKeySet();
 
+    private final ShutdownParts parts;
+
     SilentBmcs(
             PowerFailureRuns runs,
             PowerFailureRows failures,
@@ -78,7 +79,8 @@ final class SilentBmcs implements DisposableBean {
             FormService forms,
             OnBehalf onBehalf,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock,
+            ShutdownParts parts) {
         this.runs = runs;
         this.failures = failures;
         this.shutdowns = shutdowns;
@@ -91,6 +93,7 @@ final class SilentBmcs implements DisposableBean {
         this.onBehalf = onBehalf;
         this.transaction = transaction;
         this.clock = clock;
+        this.parts = parts;
     }
 
     @Scheduled(fixedDelay = 10_000)
@@ -102,7 +105,7 @@ final class SilentBmcs implements DisposableBean {
 
     private void probeAll() {
         try {
-            Instant since = Instant.now(clock).minus(PlanInAdvance.FRESH);
+            Instant since = Instant.now(clock).minus(ApprovalInAdvance.FRESH);
             for (PowerFailureQuestion question : runs.unansweredPlans(since, MAX_REPLACEMENTS)) {
                 leases.ofRunIfAny(question.run()).ifPresent(lease -> probe(question, lease.cluster()));
             }
@@ -116,10 +119,16 @@ final class SilentBmcs implements DisposableBean {
     }
 
     private void probe(PowerFailureQuestion question, String cluster) {
-        List<Target> silent = plans.of(question.run())
+        List<Target> silent = plans
+                .of(question.run())
                 .filter(plan -> plan.lastAgreed().isEmpty())
-                .map(plan -> onlyObstacles(cluster, PlanBody.findings(plan.body())))
-                .orElse(List.of());
+                .filter(plan -> !onlyObstacles(cluster, plan.findings()).isEmpty())
+                .stream()
+                // the plan of a site merges its findings, so the nodes come from those of its clusters
+                .flatMap(plan -> parts.of(cluster, question.run()).stream())
+                .flatMap(
+                        part -> onlyObstacles(part.cluster().name(), part.plan().findings()).stream())
+                .toList();
         if (silent.isEmpty()
                 || loginRefused.contains(question.run())
                 || approvals.of(cluster, question.failure()).isEmpty()) {

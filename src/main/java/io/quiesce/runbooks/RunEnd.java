@@ -1,9 +1,11 @@
 package io.quiesce.runbooks;
 
 import io.quiesce.execution.Work;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.RunTimes;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
@@ -40,6 +42,7 @@ final class RunEnd {
     private final List<RunOver> listeners;
     private final ReadOnlyEnds readOnly;
     private final ChildRuns children;
+    private final RunTimes times;
 
     RunEnd(
             Leases leases,
@@ -48,7 +51,8 @@ final class RunEnd {
             AbortedRuns aborted,
             List<RunOver> listeners,
             ReadOnlyEnds readOnly,
-            ChildRuns children) {
+            ChildRuns children,
+            RunTimes times) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
@@ -56,6 +60,7 @@ final class RunEnd {
         this.listeners = listeners;
         this.children = children;
         this.readOnly = readOnly;
+        this.times = times;
     }
 
     void ended(ExecutionEntity process) {
@@ -75,7 +80,11 @@ final class RunEnd {
                     leases.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
-                children.keepEnd(runId, outcome, isGood(process, outcome));
+                boolean good = isGood(process, outcome);
+                children.keepEnd(runId, outcome, good);
+                if (good && !lease.settings().containsKey(NodeSelector.NODE)) {
+                    times.keep(lease);
+                }
                 log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());

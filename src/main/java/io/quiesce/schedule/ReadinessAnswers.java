@@ -1,10 +1,13 @@
 package io.quiesce.schedule;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.basics.Starter;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.lease.RunTimes;
 import io.quiesce.notifications.Alarm;
 import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
@@ -27,6 +30,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
     private final Alarm alarm;
     private final ManagementService jobs;
     private final Clock clock;
+    private final RunTimes times;
 
     ReadinessAnswers(
             Readinesses readinesses,
@@ -35,7 +39,8 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
             Inventory inventory,
             Alarm alarm,
             ManagementService jobs,
-            Clock clock) {
+            Clock clock,
+            RunTimes times) {
         this.readinesses = readinesses;
         this.leases = leases;
         this.children = children;
@@ -43,6 +48,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
         this.alarm = alarm;
         this.jobs = jobs;
         this.clock = clock;
+        this.times = times;
     }
 
     /** A plan that was made during maintenance says nothing about readiness, so it is ignored. A series answers for its children. */
@@ -54,8 +60,27 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
                 && answer != null
                 && children.of(run.id()).isEmpty()
                 && leases.of(run.lease().cluster()).isEmpty()) {
-            keep(Subject.of(run), run.lease().person().equals(Starter.TIMER), answer, run.why(), run.id());
+            Subject subject = Subject.of(run);
+            Optional<String> battery = batteryWarning(subject);
+            keep(
+                    subject,
+                    run.lease().person().equals(Starter.TIMER),
+                    battery.isPresent() && answer == Answer.READY ? Answer.WARNINGS : answer,
+                    (run.why() + " " + battery.orElse("")).strip(),
+                    run.id());
         }
+    }
+
+    /** This is no finding of the plan: there it would keep a shutdown waiting for a person while the battery runs down. */
+    private Optional<String> batteryWarning(Subject subject) {
+        return inventory
+                .clusterOrSite(subject.cluster())
+                .filter(cluster -> cluster.stack().shutdownRunbook().equals(subject.runbook()))
+                .flatMap(Cluster::battery)
+                .flatMap(battery -> times.of(subject.cluster(), subject.runbook())
+                        .filter(took -> took.compareTo(battery) > 0)
+                        .map(took -> "The battery lasts %s, but the last shutdown took %s."
+                                .formatted(Durations.exactText(battery), Durations.exactText(took))));
     }
 
     void startFailed(Subject subject, String why) {
@@ -80,7 +105,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
 
     /** Removes the answers that no schedule and no timer will renew. */
     void removeOrphans() {
-        Set<Subject> scheduled = inventory.clusters().stream()
+        Set<Subject> scheduled = inventory.clustersAndSites().stream()
                 .flatMap(cluster -> cluster.schedule().readiness().stream().map(entry -> Subject.of(cluster, entry)))
                 .collect(Collectors.toSet());
         readinesses.subjects(false).stream()

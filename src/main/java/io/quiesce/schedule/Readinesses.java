@@ -23,6 +23,12 @@ public final class Readinesses implements NeededRuns {
 
     private static final String OF_SUBJECT = " where cluster = ? and runbook = ? and node = ?";
 
+    private static final String SELECT =
+            """
+            select r.*, (select seconds from run_time t
+                where t.cluster = r.cluster and t.runbook = r.runbook and r.node = '') as last_run_seconds
+            from readiness r""";
+
     private final JdbcClient jdbc;
 
     Readinesses(JdbcClient jdbc) {
@@ -31,13 +37,13 @@ public final class Readinesses implements NeededRuns {
 
     /** Sorted by cluster, runbook and node. An entry of a schedule is missing until its first run has ended. */
     public List<Readiness> all() {
-        return jdbc.sql("select * from readiness order by cluster, runbook, node")
+        return jdbc.sql(SELECT + " order by cluster, runbook, node")
                 .query(Readinesses::read)
                 .list();
     }
 
     public List<Readiness> of(String cluster) {
-        return jdbc.sql("select * from readiness where cluster = ? order by runbook, node")
+        return jdbc.sql(SELECT + " where cluster = ? order by runbook, node")
                 .param(cluster)
                 .query(Readinesses::read)
                 .list();
@@ -53,7 +59,7 @@ public final class Readinesses implements NeededRuns {
 
     /** Stores an answer, and returns the one before it. */
     Optional<Answer> keep(Subject subject, boolean byTimer, Answer answer, String reason, String runId, Instant at) {
-        Optional<Readiness> before = jdbc.sql("select * from readiness" + OF_SUBJECT + " for update")
+        Optional<Readiness> before = jdbc.sql(SELECT + OF_SUBJECT + " for update")
                 .params(subject.key())
                 .query(Readinesses::read)
                 .optional();
@@ -104,6 +110,7 @@ public final class Readinesses implements NeededRuns {
                 row.getString("reason"),
                 row.getString("run_id"),
                 row.getObject("checked_at", OffsetDateTime.class).toInstant(),
-                ready == null ? null : ready.toInstant());
+                ready == null ? null : ready.toInstant(),
+                row.getObject("last_run_seconds", Long.class));
     }
 }

@@ -117,7 +117,7 @@ public final class Scheduler {
 
     private List<Entry> entries() {
         List<Entry> entries = new ArrayList<>();
-        for (Cluster cluster : inventory.clusters()) {
+        for (Cluster cluster : inventory.clustersAndSites()) {
             cluster.schedule().state().ifPresent(timing -> entries.add(state(cluster, timing)));
             cluster.schedule().readiness().forEach(entry -> entries.add(readiness(cluster, entry)));
         }

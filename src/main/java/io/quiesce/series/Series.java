@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A series as it stands now. It outlives its run, and does not know whether that is still active.
  *
- * @param runbook the id of the children's runbook
+ * @param runbook the id of the children's runbook; for a site, the end of their ids
  * @param planning the piece of work that listed the turns
  * @param turns in their order
  * @param begunAt when the approved series took up its work; null before that
@@ -41,9 +41,22 @@ public record Series(
         return turns.stream().filter(turn -> turn.state() == state).toList();
     }
 
-    /** Returns the first turn in this state. At most one is running or failed. */
+    /** Returns the first turn in this state. Only the turns of one tier run at the same time. */
     public Optional<TurnProgress> first(TurnState state) {
         return turns.stream().filter(turn -> turn.state() == state).findFirst();
+    }
+
+    /** Returns the turns that begin next: the first that waits, and the others of its tier. */
+    public List<TurnProgress> next() {
+        List<TurnProgress> waiting = turns(TurnState.WAITING);
+        return waiting.stream()
+                .filter(turn -> turn.turn().runsWith(waiting.get(0).turn()))
+                .toList();
+    }
+
+    /** Whether the turns are the clusters of a site. */
+    public boolean ofSite() {
+        return turns.stream().anyMatch(turn -> turn.turn().tier() != null);
     }
 
     /** Returns the nodes that a later series has to take. */

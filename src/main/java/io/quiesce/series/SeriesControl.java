@@ -38,6 +38,9 @@ public final class SeriesControl {
     /** Has the series pause before its next turn. */
     public Optional<String> pause(String runId, String person) {
         return atWork(runId, series -> {
+            if (series.ofSite()) {
+                return Optional.of("The run of a site does not pause. Skip a cluster, or abort the run.");
+            }
             if (series.first(TurnState.WAITING).isEmpty()) {
                 return Optional.of("No further node is waiting, so there is nothing to pause.");
             }

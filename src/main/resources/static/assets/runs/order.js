@@ -1,11 +1,15 @@
 // What the plan of a series says beyond other plans: the order of its nodes, and its pace.
 
 import { element } from './elements.js';
-import { capitalized, counted, roughly, shortTime } from './words.js';
+import { capitalized, counted, listed, roughly, shortTime } from './words.js';
+
+const MAX_NAMED_CLUSTERS = 8;
 
 const turnsOf = series => series.turns.filter(turn => turn.state !== 'NOT_NEEDED');
 const pausesAfterFirst = series => series.options.pauseAfterFirst && turnsOf(series).length > 1;
 const nodeCount = series => turnsOf(series).flatMap(turn => turn.nodes).length;
+
+export const isOfSite = series => Boolean(series?.turns.some(turn => turn.tier > 0));
 
 export const hasOrder = series => Boolean(series) && turnsOf(series).length > 0;
 
@@ -20,6 +24,9 @@ export function paceSentences({ options: { pauseBetweenMillis, notAfter } }) {
 }
 
 export function approvalSentence(series) {
+  if (isOfSite(series)) {
+    return `Covers ${listed(series.turns.map(turn => turn.name), MAX_NAMED_CLUSTERS)}.`;
+  }
   return `Covers ${counted(nodeCount(series), 'node', 'nodes')}, and begins with ${turnsOf(series)[0].name}.`
     + (pausesAfterFirst(series) ? ' After that, somebody must resume the series.' : '');
 }
@@ -34,7 +41,8 @@ export function orderCells(series) {
   turnsOf(series).forEach((turn, index) => {
     const isCanary = index === 0 && pausesAfterFirst(series);
     const isBatch = turn.nodes[0].node !== turn.name;
-    const title = isBatch ? `${turn.name}, together` : turn.rack && `rack ${turn.rack}`;
+    const title = isBatch ? `${turn.name}, together`
+      : (turn.tier > 0 && `tier ${turn.tier}`) || (turn.rack && `rack ${turn.rack}`);
     if (cells.at(-1)?.title !== title || cells.at(-1).isCanary) {
       cells.push({ title, isCanary, chips: [] });
     }

@@ -4,7 +4,7 @@
 import { checkRows, rowSentence } from './checks.js';
 import { element } from './elements.js';
 import { nodeCells } from './nodes.js';
-import { hasOrder, orderCells, paceSentences, scopeSentence } from './order.js';
+import { hasOrder, isOfSite, orderCells, paceSentences, scopeSentence } from './order.js';
 import { STATUS_WORDS, statusSign } from './signs.js';
 import { loadStyle } from './vendored.js';
 import { age, capitalized, counted, listed, shortTime } from './words.js';
@@ -37,7 +37,7 @@ export function planFacts(view, live) {
   const verdict = (applies, className, label, text) =>
     applies && element('p', { class: `plan-verdict ${className}` }, element('strong', { text: label }), ` ${text}`);
   // The stored plan has the order of a series in words. Here it has a section.
-  const others = hasOrder(live.series) ? scopeSentence(live.series) : view.others;
+  const others = hasOrder(live.series) && !isOfSite(live.series) ? scopeSentence(live.series) : view.others;
   return [
     ...(isBlocked(view) ? whyBlocked(view, live) : [powerSentence(live), others, view.from])
       .filter(Boolean).map(text => element('p', { text: /[.!?\u2026]$/.test(text) ? text : `${text}.` })),
@@ -247,7 +247,8 @@ class PlanLists {
     const content = element('div', {}, rows.length > 0 ? list(rows) : null, past.length === 0 ? null
       : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`,
         list(past)));
-    return this.section('steps', hasOrder(this.live.series) ? 'On each node' : 'Plan', [summary], content,
+    const isPerNode = hasOrder(this.live.series) && !isOfSite(this.live.series);
+    return this.section('steps', isPerNode ? 'On each node' : 'Plan', [summary], content,
       steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
   }
 

@@ -1,6 +1,7 @@
 // Shows a series that has begun: its controls, each node with its stages and its kernel, and the latest changes.
 
 import { byId, element, fillIfChanged, setText, show, showText, syncChildren } from './elements.js';
+import { isOfSite } from './order.js';
 import { urlOf } from './source.js';
 import { age, duration, listed, roughly, shortTime } from './words.js';
 
@@ -32,11 +33,11 @@ export function seriesLines({ run, series }) {
   if (!series?.begun) {
     return [];
   }
-  const { current, forecast, restsUntil, options, turns } = series;
+  const { running, forecast, restsUntil, options, turns } = series;
   const left = nodesIn(turns.filter(isLeft));
   const [fastest, slowest] = forecast ? [forecast.fastestMillis, forecast.slowestMillis].map(roughly) : [];
   const lines = run.ended ? [left.length > 0 && [strong('Not done: '), `${listed(left, MAX_NAMED_NODES)}.`]] : [
-    current?.step && [strong(`${current.turn}: `), `${current.step}.`],
+    ...running.map(({ turn, step }) => step && [strong(`${turn}: `), `${step}.`]),
     restsUntil && [`It waits until ${shortTime(restsUntil)} before it goes on.`],
     forecast && [`So far, each took ${fastest === slowest ? fastest : `${fastest} to ${slowest}`}.`],
     forecast?.unreached > 0
@@ -67,6 +68,8 @@ export class SeriesPanel {
     [['abort', 'abort-place'], ['decisions-section', 'series-lists']]
       .filter(([part, place]) => byId(part) && byId(part).parentNode !== byId(place))
       .forEach(([part, place]) => byId(place).append(byId(part)));
+    this.ofSite = isOfSite(series);
+    byId('turns-title').firstChild.textContent = this.ofSite ? 'Clusters ' : 'Nodes ';
     this.showControls(live);
     setText(byId('turn-count'), Object.entries(STATES)
       .map(([state, word]) => [nodesIn(series.turns.filter(turn => turn.state === state)).length,
@@ -90,39 +93,45 @@ export class SeriesPanel {
     if (!this.maySteer) {
       return;
     }
-    const { current, pauseRequestedBy, pausesNext, turns } = series;
+    const { current, running, pauseRequestedBy, pausesNext, turns } = series;
     const goesOn = !run.ended && !noAbort;
     const isPlanned = pausesNext && !pauseRequestedBy;
     const when = current ? `after ${current.turn}` : 'before the next node';
-    show(byId('pause-cell'), goesOn && tasks.length === 0 && turns.some(turn => turn.state === 'WAITING'));
+    show(byId('pause-cell'), goesOn && !this.ofSite && tasks.length === 0 && turns.some(turn => turn.state === 'WAITING'));
     show(byId('pause'), !isPlanned);
     setText(byId('pause'), pauseRequestedBy ? 'Do not pause' : `Pause ${when}`);
     setText(byId('pause-cost'), pausesNext
       ? `It pauses ${when}, as ${pauseRequestedBy ? `${pauseRequestedBy} asked` : 'planned'}. Somebody must then resume it.`
       : `${current ? `${current.turn} is finished first. ` : ''}You can resume at any time.`);
     show(byId('abort-cell'), goesOn);
-    const changes = current?.changes ?? [];
-    fillIfChanged(byId('abort-cost'), [current?.turn, changes.length > 0], () => ['Ends the series at once. ',
-      ...(changes.length > 0 ? [strong(`${current.turn} is left half done, and nothing is rolled back. `)] : []),
+    const changes = running.flatMap(child => child.changes);
+    const changed = running.filter(child => child.changes.length > 0).map(child => child.turn);
+    const names = listed(changed, MAX_NAMED_NODES);
+    fillIfChanged(byId('abort-cost'), names, () => ['Ends the series at once. ',
+      ...(changed.length === 0 ? []
+        : [strong(`${names} ${changed.length > 1 ? 'are' : 'is'} left half done, and nothing is rolled back. `)]),
       'It cannot be resumed.']);
-    fillIfChanged(byId('abort-changes'), [current?.turn, changes], () => (changes.length === 0 ? [] : [
-      element('p', {}, strong(`Sent for ${current.turn} so far:`)),
+    fillIfChanged(byId('abort-changes'), [names, changes], () => (changes.length === 0 ? [] : [
+      element('p', {}, strong(`Sent for ${names} so far:`)),
       element('ul', {}, ...changes.map(text => element('li', { text })))]));
   }
 
-  showTurns({ stages, turns, current }) {
+  showTurns({ stages, turns: all, running }) {
+    // The tiers of a site stand where the racks of a cluster do.
+    const turns = this.ofSite ? all.map(turn => ({ ...turn, rack: String(turn.tier) })) : all;
     const hasRacks = turns.some(turn => turn.rack);
     const head = (text, className) => element('th', { scope: 'col', class: className, text });
-    fillIfChanged(this.head.rows[0], [stages, hasRacks], () => [hasRacks && head('Rack'), head('Node'),
+    fillIfChanged(this.head.rows[0], [stages, hasRacks], () => [hasRacks && head(this.ofSite ? 'Tier' : 'Rack'),
+      head(this.ofSite ? 'Cluster' : 'Node'),
       ...(stages.length > 0 ? stages : ['State']).map(label => head(label, 'q-stage')),
-      head('Kernel, before \u2192 after'), head('Time', 'q-turn-end')].filter(Boolean));
+      head(this.ofSite ? 'Runbook' : 'Kernel, before \u2192 after'), head('Time', 'q-turn-end')].filter(Boolean));
     const anchor = turns.findIndex(turn => ['RUNNING', 'FAILED'].includes(turn.state));
     const next = this.live.run.ended ? null : turns.find(turn => turn.state === 'WAITING');
     const middle = anchor >= 0 ? anchor : Math.max(0, turns.findIndex(turn => turn.state === 'WAITING'));
     const rows = turns.map((turn, index) => ({
       ...turn, hasRacks, isNext: turn === next, opensRack: turn.rack !== turns[index - 1]?.rack,
       isFar: Math.abs(index - middle) > NEIGHBOURS && turn !== next && !['SKIPPED', 'FAILED'].includes(turn.state),
-      child: turn.state === 'RUNNING' ? current : null,
+      child: running.find(child => child.turn === turn.name),
     }));
     // The head is a child of the table like the bodies, so it has an item too.
     syncChildren(byId('turns'), [null, ...rows], row => row?.name ?? '', row => (row ? element('tbody') : this.head),
@@ -168,7 +177,7 @@ export class SeriesPanel {
       element('th', { scope: 'row' }, MARK_OF_STATE[turn.state] ? mark(shown(MARK_OF_STATE[turn.state])) : null,
         turn.run ? runLink(this.source, turn.run, turn.name) : turn.name, remark ? small(` ${remark}`) : null),
       ...stageCells,
-      element('td', { class: 'q-kernel' }, ...turn.nodes.map(node => this.kernel(node, turn))),
+      element('td', { class: 'q-kernel' }, ...(this.ofSite ? [turn.runbook] : turn.nodes.map(node => this.kernel(node, turn)))),
       element('td', { class: 'q-turn-end' }, this.timeOrControl(turn)),
     ].filter(Boolean);
   }

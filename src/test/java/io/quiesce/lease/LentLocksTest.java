@@ -79,6 +79,26 @@ class LentLocksTest {
     }
 
     @Test
+    void aSiteLendsEachOfItsClustersAndReleasesThemTogether() {
+        active("whole");
+        Lease site = new Lease("campus", "whole", "r", "p", "", Map.of(), Instant.EPOCH);
+        leases.take(site);
+        leases.takeFor(site, List.of("east", "west"));
+        for (String cluster : List.of("east", "west")) {
+            leases.borrow(new Lease(cluster, "on " + cluster, "r", "p", "", Map.of(), Instant.EPOCH), "whole");
+        }
+
+        assertThat(leases.of("west")).map(Lease::runId).contains("whole");
+        assertThat(leases.ofAllRuns())
+                .extracting(Lease::runId)
+                .containsExactlyInAnyOrder("series", "whole", "on east", "on west");
+        assertThatThrownBy(() -> leases.takeFor(site, List.of("ceph"))).hasMessageContaining("(series)");
+
+        List.of("on east", "on west", "whole").forEach(leases::release);
+        assertThat(leases.all()).extracting(Lease::cluster).containsExactly("ceph");
+    }
+
+    @Test
     void onlyAHolderThatIsNotCleaningUpLends() {
         leases.take(new Lease("other", "stranger", "r", "p", "", Map.of(), Instant.EPOCH));
         assertThatThrownBy(() -> leases.borrow(active("child"), "stranger")).isInstanceOf(LeaseHeld.class);

@@ -43,7 +43,7 @@ class PowerFailureRunsTest {
     /** The engine would approve a plan that it has to reject, or never look at it again. */
     @Test
     void refusesAQuestionThatWasReadBeforeThePowerCameBack() {
-        var outdated = new PowerFailureQuestion("r1", "t1", "Approve plan", true, "ups", FIRST, FIRST, null);
+        var outdated = new PowerFailureQuestion("r1", "r1", "t1", "Approve plan", true, "ups", FIRST, FIRST, null);
 
         at(LATER).back("lab", "ups");
 

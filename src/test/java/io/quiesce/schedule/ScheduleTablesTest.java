@@ -52,7 +52,15 @@ class ScheduleTablesTest {
 
         assertThat(readinesses.all())
                 .containsExactly(new Readiness(
-                        "east", "ceph-shutdown", "", Answer.BLOCKED, "still off", "d", NOON.plusSeconds(3), NOON));
+                        "east",
+                        "ceph-shutdown",
+                        "",
+                        Answer.BLOCKED,
+                        "still off",
+                        "d",
+                        NOON.plusSeconds(3),
+                        NOON,
+                        null));
         assertThat(readinesses.now()).containsExactlyInAnyOrder("b", "d");
     }
 

@@ -202,8 +202,15 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     private Scheduler withDailyState() {
         Cluster its = beans.getBean(Inventory.class).require("hosts");
         Schedule daily = new Schedule(Optional.of(new Timing.Every(Duration.ofDays(1))), List.of());
-        Cluster scheduled =
-                new Cluster(its.name(), its.stack(), its.nodes(), its.vpools(), its.applications(), its.facts(), daily);
+        Cluster scheduled = new Cluster(
+                its.name(),
+                its.stack(),
+                its.nodes(),
+                its.vpools(),
+                its.applications(),
+                its.facts(),
+                daily,
+                its.battery());
         Scheduler scheduler = ofAnotherEngine(Scheduler.class);
         ReflectionTestUtils.setField(scheduler, "inventory", new Inventory(List.of(scheduled)));
         return scheduler;

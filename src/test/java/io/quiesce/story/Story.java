@@ -63,7 +63,8 @@ public abstract class Story<C extends ScriptedCluster> {
             "controller",
             "caution",
             "cluster_state",
-            "series");
+            "series",
+            "run_time");
 
     private final Function<Clock, C> newHosts;
 

@@ -38,7 +38,7 @@ final class InventoryReader {
     static final String UNREAD = "unread";
 
     private static final String[] CLUSTER_KEYS = {
-        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot"
+        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot", "battery"
     };
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot"
@@ -59,7 +59,7 @@ final class InventoryReader {
     }
 
     Inventory read(Branch root) {
-        Fields quiesce = root.fields("ssh", "clusters");
+        Fields quiesce = root.fields("ssh", "clusters", "sites");
         SshLevel ssh = ssh(quiesce);
         SshLevel.Defaults defaults = new SshLevel.Defaults(grammar, quiesce);
         Map<String, String> names = new HashMap<>();
@@ -69,8 +69,9 @@ final class InventoryReader {
             quiesce.wrong("clusters", value, "no more than that: " + InventoryFile.SPLIT);
             return new Inventory(List.of());
         }
-        return new Inventory(
-                clusters.stream().map(at -> cluster(at, ssh, defaults, names)).toList());
+        List<Cluster> read =
+                clusters.stream().map(at -> cluster(at, ssh, defaults, names)).toList();
+        return new Inventory(read, new SiteReader(read, names).read(quiesce));
     }
 
     /** Counts a cluster's nodes without reading them, and records no fault. A cluster without any counts as one. */
@@ -95,7 +96,15 @@ final class InventoryReader {
         List<VPool> vpools = vpools(fields, stack);
         List<Application> applications = applications(fields, new ApplicationReader(nodes, facts));
         Schedule schedule = new ScheduleReader(stack, nodes).read(fields);
-        return new Cluster(name, stack.orElse(Stack.called(UNREAD)), nodes, vpools, applications, facts, schedule);
+        return new Cluster(
+                name,
+                stack.orElse(Stack.called(UNREAD)),
+                nodes,
+                vpools,
+                applications,
+                facts,
+                schedule,
+                SiteReader.battery(fields));
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */

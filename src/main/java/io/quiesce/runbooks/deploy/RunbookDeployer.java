@@ -92,6 +92,9 @@ final class RunbookDeployer implements SmartLifecycle {
 
     /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */
     private boolean isOfUse(Runbook runbook) {
+        if (runbook.needsSite()) {
+            return !inventory.sites().isEmpty();
+        }
         return runbook.stack()
                 .map(word -> inventory.clusters().stream()
                         .anyMatch(cluster -> cluster.stack().id().equals(word)))

@@ -29,8 +29,10 @@ import org.camunda.bpm.model.xml.ModelInstance;
  * @param processes the ids of its own process and of those that it calls, directly or through others
  * @param resources file contents by resource name, such as {@code processes/x.bpmn}
  * @param stack the only stack that the runbook is for; empty if its diagram names none
+ * @param needsSite whether it is of use only if the inventory has a site
  */
-public record Runbook(String id, Set<String> processes, Map<String, String> resources, Optional<String> stack) {
+public record Runbook(
+        String id, Set<String> processes, Map<String, String> resources, Optional<String> stack, boolean needsSite) {
 
     private record ParsedDiagram(String file, String xml, Process process) {}
 
@@ -54,7 +56,7 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
             if (process.isPresent()) {
                 byProcess.put(process.get().getId(), new ParsedDiagram(file, xml, process.get()));
             } else {
-                runbooks.add(new Runbook(file, Set.of(), Map.of("processes/" + file, xml), Optional.empty()));
+                runbooks.add(new Runbook(file, Set.of(), Map.of("processes/" + file, xml), Optional.empty(), false));
             }
         });
         Map<String, Map.Entry<String, String>> formFiles = new TreeMap<>();
@@ -124,7 +126,11 @@ public record Runbook(String id, Set<String> processes, Map<String, String> reso
         }
         resources.putAll(ScriptFiles.NONE.completion(resources.values(), scripts));
         return new Runbook(
-                root.getId(), Set.copyOf(processes), Map.copyOf(resources), ExtensionProperty.filled(root, "stack"));
+                root.getId(),
+                Set.copyOf(processes),
+                Map.copyOf(resources),
+                ExtensionProperty.filled(root, "stack"),
+                ExtensionProperty.filled(root, "needsSite").equals(Optional.of("true")));
     }
 
     private static Stream<String> formsOf(ModelInstance model) {

@@ -15,6 +15,7 @@ import io.quiesce.transcript.decisions.Question;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -59,7 +60,11 @@ public final class StandingApprovals {
         List<DecisionRule> applying = rules.stream()
                 .filter(rule -> rule.isFor(Question.APPROVE_PLAN, lease.get().runbook()))
                 .toList();
+        List<String> groups = token.getBpmnModelElementInstance() instanceof UserTask task
+                ? task.getCamundaCandidateGroupsList()
+                : List.of();
         Optional<Grant> grant = approvals.stream()
+                .filter(approval -> approval.standsFor(groups))
                 .flatMap(approval -> approval.covering(runId).stream())
                 .findFirst()
                 .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));

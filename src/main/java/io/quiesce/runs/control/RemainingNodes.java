@@ -29,7 +29,10 @@ public final class RemainingNodes {
     /** Returns empty unless the run is the latest series of its kind, has ended, and has left nodes. */
     public Optional<StartButton> button(RunFacts run) {
         return store.of(run.id())
-                .filter(series -> !run.isActive() && !series.nodesLeft().isEmpty() && isLatest(series))
+                .filter(series -> !run.isActive()
+                        && !series.ofSite()
+                        && !series.nodesLeft().isEmpty()
+                        && isLatest(series))
                 .flatMap(series -> again.button(run)
                         .map(repeat -> new StartButton(
                                 label(series),

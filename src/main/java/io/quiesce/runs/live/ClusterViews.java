@@ -75,7 +75,7 @@ final class ClusterViews {
 
     /** @param cleaning whether the run's clean-up still holds the lock; the state is taken after it */
     ClusterView afterEnd(RunFacts run, Instant ended, RunbookEnds ends, boolean cleaning) {
-        if (inventory.cluster(run.cluster()).isEmpty()) {
+        if (inventory.clusterOrSite(run.cluster()).isEmpty()) {
             return forRecord(run);
         }
         boolean checking = status.isBeingChecked(run.cluster()) || (cleaning && status.isAwaitedAfter(run.id()));

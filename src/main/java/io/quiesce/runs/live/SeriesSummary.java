@@ -16,7 +16,7 @@ import java.util.Locale;
 final class SeriesSummary {
 
     private static final String LET_IT_WORK =
-            "Nothing. If a step fails or times out, no further node is started, and people are asked.";
+            "Nothing. If a step fails or times out, nothing further is started, and people are asked.";
 
     private SeriesSummary() {}
 

@@ -1,10 +1,12 @@
 package io.quiesce.runs.overview;
 
+import io.quiesce.basics.Durations;
 import io.quiesce.plan.Readiness;
 import io.quiesce.plan.Readiness.Answer;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.Tone;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -73,11 +75,14 @@ record Activity(@Nullable Sign sign, String text, String detail, @Nullable Strin
         if (readiness.answer() == Answer.UNKNOWN && readiness.lastReadyAt() != null) {
             detail += " · last ready " + time.text(readiness.lastReadyAt());
         }
+        if (readiness.lastRunSeconds() != null) {
+            detail += " · last took " + Durations.exactText(Duration.ofSeconds(readiness.lastRunSeconds()));
+        }
         return readiness.reason().isEmpty() ? detail : detail + " · " + readiness.reason();
     }
 
     private static String subject(ClusterNow cluster, Readiness readiness, List<StartableRunbook> runbooks) {
-        if (readiness.runbook().equals(cluster.stack().id() + "-shutdown")) {
+        if (readiness.runbook().equals(cluster.stack().shutdownRunbook())) {
             return "a shutdown";
         }
         String name = runbooks.stream()

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** Reads what is known about all clusters. Each query answers for all of them. Thread-safe. */
+/** Reads what is known about all clusters and sites. Each query answers for all of them. Thread-safe. */
 @Component
 final class ClusterStates {
 
@@ -65,7 +65,7 @@ final class ClusterStates {
         List<Readiness> readiness = readinesses.all();
         Map<String, List<NodeSeen>> sightings = nodes.all();
         List<ClusterNow> clusters = new ArrayList<>();
-        for (Cluster cluster : inventory.clusters()) {
+        for (Cluster cluster : inventory.clustersAndSites()) {
             String name = cluster.name();
             ClusterUse use = uses.get(name);
             RunFacts last = lastByCluster.get(name);

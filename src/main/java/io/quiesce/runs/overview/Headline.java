@@ -71,7 +71,8 @@ record Headline(Sign sign, String sentence, String detail) {
                 runs.add(new Statement(Sign.work, "%s: %s.".formatted(use.place(), use.state())));
             }
         }
-        return firstFew(runs, "have a run at work.");
+        // the run of a site holds several clusters
+        return firstFew(runs.stream().distinct().toList(), "have a run at work.");
     }
 
     private static List<Statement> firstFew(List<Statement> all, String predicate) {

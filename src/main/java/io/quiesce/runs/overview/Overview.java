@@ -1,5 +1,6 @@
 package io.quiesce.runs.overview;
 
+import io.quiesce.inventory.Inventory;
 import io.quiesce.plan.Caution;
 import io.quiesce.plan.ClusterState;
 import io.quiesce.runs.control.StartButtons;
@@ -55,6 +56,7 @@ public final class Overview {
     private final ZoneId zone;
     private final Clock clock;
     private final TransactionTemplate oneConnection;
+    private final Inventory inventory;
 
     Overview(
             ClusterStates states,
@@ -67,7 +69,8 @@ public final class Overview {
             Cautions cautions,
             ZoneId zone,
             Clock clock,
-            PlatformTransactionManager transactions) {
+            PlatformTransactionManager transactions,
+            Inventory inventory) {
         this.states = states;
         this.runs = runs;
         this.search = search;
@@ -80,6 +83,7 @@ public final class Overview {
         this.clock = clock;
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
+        this.inventory = inventory;
     }
 
     /**
@@ -95,6 +99,7 @@ public final class Overview {
             PageTime time,
             Headline headline,
             List<ClusterRow> clusters,
+            List<SiteRow> sites,
             ListHead<RunFacts> running,
             ListHead<AskingRun> waiting,
             ListHead<RunWithIncident> stuck,
@@ -102,6 +107,7 @@ public final class Overview {
 
         public FrontPageContent {
             clusters = List.copyOf(clusters);
+            sites = List.copyOf(sites);
             ended = List.copyOf(ended);
         }
     }
@@ -126,7 +132,10 @@ public final class Overview {
     private FrontPageContent read(ListHead<AskingRun> waiting, ListHead<RunWithIncident> stuck, int atMost) {
         PageTime time = new PageTime(clock.instant(), zone);
         RunbookEnds ends = startable.ends();
-        List<ClusterNow> clusters = states.all(waits.askingRunIds(), ends);
+        List<ClusterNow> all = states.all(waits.askingRunIds(), ends);
+        List<ClusterNow> clusters = all.stream()
+                .filter(each -> inventory.site(each.name()).isEmpty())
+                .toList();
         Duration longest = waiting.isEmpty()
                 ? Duration.ZERO
                 : Duration.between(waiting.first().get(0).task().since(), time.now());
@@ -134,8 +143,15 @@ public final class Overview {
         List<Caution> open = cautions.open();
         List<ClusterRow> rows =
                 clusters.stream().map(cluster -> row(cluster, ends, open, time)).toList();
+        List<SiteRow> sites = all.stream()
+                .flatMap(each ->
+                        inventory
+                                .site(each.name())
+                                .map(site -> new SiteRow(site, row(each, ends, open, time)))
+                                .stream())
+                .toList();
         return new FrontPageContent(
-                time, headline, rows, runsWithoutCluster(clusters, atMost), waiting, stuck, endedRuns(ends));
+                time, headline, rows, sites, runsWithoutCluster(all, atMost), waiting, stuck, endedRuns(ends));
     }
 
     private ClusterRow row(ClusterNow cluster, RunbookEnds ends, List<Caution> open, PageTime time) {

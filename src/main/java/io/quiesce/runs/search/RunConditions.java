@@ -69,7 +69,7 @@ final class RunConditions {
 
         addKind(query.value("kind"));
         if (!query.findsChildren()) {
-            add("p.ID_ not in " + ChildRuns.IDS);
+            add("p.ID_ not in " + (query.value("cluster").isEmpty() ? ChildRuns.IDS : ChildRuns.IDS_OF_NODES));
         }
         addOutcome(query.value("outcome"), startable);
 

@@ -52,7 +52,7 @@ public final class RunSearch {
                 where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
             where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
             order by idle, place"""
-                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS, ChildRuns.IDS);
+                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS, ChildRuns.IDS_OF_NODES);
 
     private final JdbcClient jdbc;
     private final RunList runs;

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param pausesNext whether it will pause before it begins another turn
  * @param restsUntil when the wait between two turns is over; null unless it is in one
  * @param forecast null before a turn is done, and once the run has ended
- * @param current null unless a child is at work
+ * @param current null unless a child is at work; of several, one that needs a person
+ * @param running all children at work; only a site has more than one
  * @param children all runs that have worked on a node, the earliest first; a turn that was retried has several
  * @param changes the latest changes of the children, the newest first
  * @param decisions the latest decisions in the children, the newest first
@@ -33,6 +34,7 @@ public record SeriesView(
         List<String> stages,
         List<TurnRow> turns,
         @Nullable CurrentChild current,
+        List<CurrentChild> running,
         List<Child> children,
         List<ChildChange> changes,
         int changeCount,
@@ -54,7 +56,9 @@ public record SeriesView(
         return "%d of %s done"
                 .formatted(
                         nodes(turns(TurnState.DONE)),
-                        Naming.counted(nodes(turns) - nodes(turns(TurnState.NOT_NEEDED)), "node"));
+                        Naming.counted(
+                                nodes(turns) - nodes(turns(TurnState.NOT_NEEDED)),
+                                turns.stream().anyMatch(turn -> turn.tier() > 0) ? "cluster" : "node"));
     }
 
     private static int nodes(List<TurnRow> rows) {

@@ -76,13 +76,24 @@ public final class SeriesViews {
         List<ChildRun> started = children.ofParent(series.runId());
         Optional<ChildRun> latest = started.stream().reduce((earlier, later) -> later);
         boolean patches = latest.filter(this::patches).isPresent();
-        Stages drawn = latest.map(child -> diagrams.of(child.definitionId())).orElse(Stages.NONE);
+        Stages drawn = series.ofSite()
+                ? Stages.namesOf(started.stream()
+                        .map(ChildRun::definitionId)
+                        .distinct()
+                        .map(diagrams::of)
+                        .toList())
+                : latest.map(child -> diagrams.of(child.definitionId())).orElse(Stages.NONE);
         Stages stages = patches ? drawn : drawn.withoutPatch();
         List<NodeReboot> known = reboots.of(started.stream().map(ChildRun::id).toList());
         List<ChildChange> changes = evidence.changesOfChildren(series.runId(), stages::name);
-        Optional<Found> current = series.first(TurnState.RUNNING)
-                .map(TurnProgress::child)
-                .map(child -> currents.of(child, stages, known, changes, now));
+        List<Found> running = series.turns(TurnState.RUNNING).stream()
+                .flatMap(turn -> Stream.ofNullable(turn.child()))
+                .map(child -> currents.of(child, stages, known, changes, now))
+                .toList();
+        Optional<Found> current = running.stream()
+                .filter(found -> found.child().asks() || found.child().broken())
+                .findFirst()
+                .or(() -> running.stream().findFirst());
         Pace pace = series.pace();
         return new SeriesView(
                 series.begunAt() != null,
@@ -100,10 +111,11 @@ public final class SeriesViews {
                                 && !pace.pauseBetween().isZero()
                                 && end.isAfter(now))
                         .orElse(null),
-                isActive ? Forecast.of(series, now).orElse(null) : null,
+                isActive && !series.ofSite() ? Forecast.of(series, now).orElse(null) : null,
                 stages.columns(),
                 rows(series, stages, known, current.map(Found::stage).orElse(0)),
                 current.map(Found::child).orElse(null),
+                running.stream().map(Found::child).toList(),
                 started.stream()
                         .filter(child -> !child.planOnly())
                         .map(SeriesViews::child)
@@ -138,6 +150,7 @@ public final class SeriesViews {
                 .map(turn -> TurnRow.of(
                         turn,
                         racks.getOrDefault(turn.name(), ""),
+                        turn.turn().runbook(series.runbook()),
                         turn.turn().nodes().stream()
                                 .map(node -> kernel(turn, node, kernels))
                                 .toList(),

@@ -1,6 +1,7 @@
 package io.quiesce.runs.series;
 
 import io.quiesce.runs.evidence.TimelineSpan;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -23,6 +24,13 @@ record Stages(List<Stage> all, Map<String, String> labels, Map<String, String> n
     }
 
     record Stage(String label, Kind kind) {}
+
+    /** The runbooks of a site's clusters have no stages in common, so this keeps only the names. */
+    static Stages namesOf(List<Stages> runbooks) {
+        Map<String, String> names = new HashMap<>();
+        runbooks.forEach(runbook -> names.putAll(runbook.names()));
+        return new Stages(List.of(), Map.of(), names);
+    }
 
     Stages withoutPatch() {
         return new Stages(

@@ -3,6 +3,7 @@ package io.quiesce.runs.series;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.runs.series.Stages.Stage;
+import io.quiesce.series.Turn;
 import io.quiesce.series.TurnProgress;
 import io.quiesce.series.TurnState;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * One turn on the page of a series. Pure.
  *
  * @param rack the fact of that name; empty if the node has none, and for a batch
+ * @param tier the number of a cluster's tier; 0 for a node
  * @param run the id of its latest child; null if it has had none
  * @param marks one for each stage; empty unless the turn is waiting, running or done
  * @param problem how its latest child ended, if not well, or why none could be started; usually empty
@@ -23,6 +25,8 @@ public record TurnRow(
         String name,
         String remark,
         String rack,
+        int tier,
+        String runbook,
         TurnState state,
         List<Kernel> nodes,
         List<Mark> marks,
@@ -61,6 +65,7 @@ public record TurnRow(
     static TurnRow of(
             TurnProgress turn,
             String rack,
+            String runbook,
             List<Kernel> nodes,
             List<Stage> stages,
             int reached,
@@ -72,6 +77,8 @@ public record TurnRow(
                 turn.name(),
                 turn.turn().remark(),
                 rack,
+                Optional.ofNullable(turn.turn().tier()).map(Turn.Tier::number).orElse(0),
+                runbook,
                 state,
                 nodes,
                 marks(state, stages, reached, nodes),

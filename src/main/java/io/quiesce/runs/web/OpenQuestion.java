@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A question of a run that waits for a person. Its components are the fields of the JSON response.
  *
  * @param run the run that asks: the requested one, or its child
- * @param node the node of that child; empty for a question of the requested run
+ * @param node the node of that child, or else its cluster; empty for a question of the requested run
  * @param task the task id to send with the answer
  * @param question the id of the built-in question, or the task's id in the diagram for an editor's own question
  * @param groups the groups whose members may answer

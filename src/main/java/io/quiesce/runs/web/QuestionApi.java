@@ -69,7 +69,9 @@ final class QuestionApi {
             throw runs.unknown(runId);
         }
         List<OpenQuestion> open = openIn(runId, "", visitor);
-        runs.facts(children.activeIds(runId)).forEach(child -> open.addAll(openIn(child.id(), child.node(), visitor)));
+        runs.facts(children.activeIds(runId))
+                .forEach(child -> open.addAll(
+                        openIn(child.id(), child.node().isEmpty() ? child.cluster() : child.node(), visitor)));
         return open;
     }
 

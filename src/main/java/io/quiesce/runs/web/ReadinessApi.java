@@ -28,7 +28,7 @@ final class ReadinessApi {
     }
 
     private List<Readiness> of(String cluster) {
-        if (inventory.cluster(cluster).isEmpty()) {
+        if (inventory.clusterOrSite(cluster).isEmpty()) {
             throw RunRefused.unknown("cluster", cluster);
         }
         return readinesses.of(cluster);

@@ -112,7 +112,8 @@ final class RunSearchPage {
         Stream<RunbookEnd> ends = runbooks.stream().flatMap(runbook -> runbook.ends().stream());
         model.addAttribute("ends", ends.map(RunbookEnd::id).toList());
         model.addAttribute(
-                "clusters", inventory.clusters().stream().map(Cluster::name).toList());
+                "clusters",
+                inventory.clustersAndSites().stream().map(Cluster::name).toList());
         model.addAttribute("nodes", nodeNames());
     }
 

@@ -1,6 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
 import io.quiesce.execution.api.Step;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.Leases;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.runbooks.RunOver;
@@ -17,7 +20,9 @@ import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.decisions.Decision;
 import io.quiesce.transcript.decisions.Question;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.springframework.stereotype.Component;
@@ -40,12 +45,22 @@ final class KeepDebts implements RunOver {
     private final Decisions decisions;
     private final RunValues records;
     private final Debts debts;
+    private final ChildRuns children;
+    private final Leases leases;
 
-    KeepDebts(List<StackSupport> stacks, Decisions decisions, RunValues records, Debts debts) {
+    KeepDebts(
+            List<StackSupport> stacks,
+            Decisions decisions,
+            RunValues records,
+            Debts debts,
+            ChildRuns children,
+            Leases leases) {
         this.stacks = stacks;
         this.decisions = decisions;
         this.records = records;
         this.debts = debts;
+        this.children = children;
+        this.leases = leases;
     }
 
     @Override
@@ -60,6 +75,21 @@ final class KeepDebts implements RunOver {
         if (leftOut > 0) {
             debts.keep(runId, new Debt(DebtKind.STEPS, leftOut, List.of()));
         }
+        ofClusters(runId).values().forEach(debt -> debts.keep(runId, debt));
+    }
+
+    /** A site is not done as planned while something is outstanding on one of its clusters. */
+    private Map<DebtKind, Debt> ofClusters(String runId) {
+        List<String> done = children.ofParent(runId).stream()
+                .filter(child -> child.good()
+                        && !child.cluster().equals(leases.ofRun(runId).cluster()))
+                .map(ChildRun::id)
+                .toList();
+        Map<DebtKind, Debt> sums = new EnumMap<>(DebtKind.class);
+        debts.of(done).values().stream()
+                .flatMap(List::stream)
+                .forEach(debt -> sums.merge(debt.kind(), debt, Debt::plus));
+        return sums;
     }
 
     /** Counts the skipped steps, and the waits that two people cut short. */

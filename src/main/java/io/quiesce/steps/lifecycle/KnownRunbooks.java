@@ -32,13 +32,20 @@ public final class KnownRunbooks implements Originals {
             Map.entry("node", StartSetting.ANY_NODE),
             Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT));
 
+    private static final Map<String, StartSetting> OF_SITE = Map.ofEntries(
+            Map.entry("drainLimit", StartSetting.DRAIN_LIMIT),
+            Map.entry("powerOffBackend", StartSetting.choice("powerOffBackend", "true", "false", "false")),
+            Map.entry(LeaveOut.SETTING, StartSetting.LEAVE_OUT));
+
+    private final Inventory inventory;
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
     private final List<Stack> stacksWithoutSupport;
 
     KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
         stacks.forEach(stack -> settings.putAll(stack.runbooks()));
         List<Stack> known = stacks.stream().map(StackSupport::stack).toList();
-        this.stacksWithoutSupport = inventory.clusters().stream()
+        this.inventory = inventory;
+        this.stacksWithoutSupport = inventory.clustersAndSites().stream()
                 .map(Cluster::stack)
                 .filter(stack -> !known.contains(stack))
                 .distinct()
@@ -105,6 +112,7 @@ public final class KnownRunbooks implements Originals {
     }
 
     private Optional<Map<String, StartSetting>> settingsOf(String runbook) {
-        return of(runbook).map(original -> settings.getOrDefault(original, USUAL));
+        return of(runbook)
+                .map(original -> settings.getOrDefault(original, inventory.isSiteRunbook(original) ? OF_SITE : USUAL));
     }
 }

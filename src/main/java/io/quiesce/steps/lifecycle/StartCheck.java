@@ -41,8 +41,10 @@ final class StartCheck {
             Optional<ReadOnlyRun.Kind> readOnly) {}
 
     /** @throws StartRefused if the run may not start with these variables */
-    CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> given) {
+    CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> variables) {
         String runbook = definition.getKey();
+        Map<String, @Nullable Object> given =
+                inventory.isSiteRunbook(runbook) ? SiteStart.withCluster(variables) : variables;
         StartConditions conditions = deployed.of(definition);
         Map<String, @Nullable Object> further = runbooks.furtherFields(runbook, given, conditions.fields());
         Map<String, StartSetting> ofSteps = new TreeMap<>(RebootOption.settingsFor(conditions.steps()));
@@ -73,6 +75,9 @@ final class StartCheck {
     }
 
     private Optional<String> refusal(String runbook, StartVariables start, StartConditions conditions) {
+        if (inventory.isSiteRunbook(runbook)) {
+            return SiteStart.refusal(inventory, start);
+        }
         if (inventory.cluster(start.cluster()).isEmpty()) {
             String clusters = inventory.clusters().stream().map(Cluster::name).collect(Collectors.joining(", "));
             return Optional.of("There is no cluster '%s'; the inventory has %s.".formatted(start.cluster(), clusters));

@@ -3,6 +3,8 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
@@ -129,6 +131,7 @@ final class TakeLease implements JavaDelegate {
     private final ReadOnlyRuns readOnlyRuns;
     private final List<LockTaken> listeners;
     private final ChildRuns children;
+    private final Inventory inventory;
 
     TakeLease(
             StartCheck check,
@@ -139,7 +142,8 @@ final class TakeLease implements JavaDelegate {
             Clock clock,
             ReadOnlyRuns readOnlyRuns,
             List<LockTaken> listeners,
-            ChildRuns children) {
+            ChildRuns children,
+            Inventory inventory) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -149,6 +153,7 @@ final class TakeLease implements JavaDelegate {
         this.readOnlyRuns = readOnlyRuns;
         this.children = children;
         this.listeners = listeners;
+        this.inventory = inventory;
     }
 
     @Override
@@ -205,13 +210,18 @@ final class TakeLease implements JavaDelegate {
     }
 
     private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child) {
+        Optional<Site> site = inventory.site(lease.cluster());
         try {
             child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
+            site.ifPresent(its -> leases.takeFor(lease, SiteStart.clustersToLock(its, lease)));
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
-        // a series counts as one run
-        if (child.isEmpty()) {
+        // each cluster learns of one run: of a series over its nodes, or of its own run in a site
+        boolean isOfSite = child.flatMap(
+                        its -> inventory.site(leases.ofRun(its.parentId()).cluster()))
+                .isPresent();
+        if (site.isEmpty() && (child.isEmpty() || isOfSite)) {
             listeners.forEach(listener -> listener.taken(lease));
         }
     }

@@ -7,6 +7,7 @@ import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.PlannedChild;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Finding;
 import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanChange;
 import io.quiesce.runbooks.questions.StandingApproval;
@@ -54,7 +55,7 @@ public final class ParentApproval implements StandingApproval {
         Optional<String> approver = plans.of(child.parentId()).map(StoredPlan::approvedBy);
         List<PlanChange> changes = approver.isEmpty()
                 ? differs(child, "The plan of the series is not approved.")
-                : changes(child, planned);
+                : changes(child, planned, List.of());
         if (!changes.isEmpty()) {
             transcript.note(runId, "The approval of the series does not cover this plan. " + text(changes));
             return Optional.empty();
@@ -62,8 +63,12 @@ public final class ParentApproval implements StandingApproval {
         return approver.map(person -> new Grant(person, "Approved with the series %s.".formatted(child.parentId())));
     }
 
-    /** Returns what the plan of a child holds beyond an approved one; empty if that approval covers it. */
-    public List<PlanChange> changes(ChildRun child, PlannedChild planned) {
+    /**
+     * Returns what the plan of a child holds beyond an approved one; empty if that approval covers it.
+     *
+     * @param notedAgain findings of the child that a renewed plan of its parent shows as notes
+     */
+    public List<PlanChange> changes(ChildRun child, PlannedChild planned, List<Finding> notedAgain) {
         StoredPlan agreed = plans.of(planned.runId())
                 .filter(plan -> plan.hash().equals(planned.hash()))
                 .orElse(null);
@@ -80,7 +85,12 @@ public final class ParentApproval implements StandingApproval {
         changes.addAll(PlanChanges.ofChecks(PlanBody.checks(agreed.body()), PlanBody.checks(now.body())));
         changes.addAll(
                 PlanChanges.beyond(PlanBody.wholePlan(agreed.body(), type), PlanBody.wholePlan(now.body(), type)));
-        return changes;
+        changes.addAll(PlanChanges.neverAccepted(
+                planned.onlyNoted(),
+                now.findings().stream()
+                        .filter(finding -> !notedAgain.contains(finding))
+                        .toList()));
+        return changes.stream().distinct().toList();
     }
 
     private List<PlanChange> otherMachines(String plannedId, String runId) {

@@ -10,6 +10,7 @@ import io.quiesce.runbooks.approval.PlanChange;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -40,6 +41,22 @@ final class PlanChanges {
                 && without(now.plan().acts(), agreed.plan().acts()).isEmpty()
                 && new WholePlan(agreed.plan(), now.drawn()).hash().equals(agreed.hash());
         return dropsActs ? newFindings(agreed, now) : between(agreed, now);
+    }
+
+    /** Returns the findings that still block or need consent, although the approver saw them only as notes. */
+    static List<PlanChange> neverAccepted(List<Finding> onlyNoted, List<Finding> now) {
+        return now.stream()
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(finding -> onlyNoted.stream().anyMatch(noted -> isAbout(noted, finding)))
+                .map(PlanChanges::changeOf)
+                .toList();
+    }
+
+    /** The findings of all checks share their codes. */
+    private static boolean isAbout(Finding one, Finding other) {
+        return one.subject().equals(other.subject())
+                && Objects.equals(one.code(), other.code())
+                && Objects.equals(one.values().get("check"), other.values().get("check"));
     }
 
     private static List<PlanChange> newFindings(Surveyed agreed, Surveyed now) {

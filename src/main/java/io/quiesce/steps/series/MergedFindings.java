@@ -140,12 +140,12 @@ final class MergedFindings {
                         String.valueOf(result.remedy()));
     }
 
-    private static Finding about(String subject, Finding finding) {
+    static Finding about(String subject, Finding finding) {
         return new Finding(
                 finding.severity(), subject, finding.text(), finding.kind(), finding.code(), finding.values());
     }
 
-    private static CheckResult about(String subject, CheckResult result) {
+    static CheckResult about(String subject, CheckResult result) {
         return new CheckResult(
                 result.name(),
                 subject,

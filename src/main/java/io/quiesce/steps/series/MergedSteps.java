@@ -142,7 +142,7 @@ final class MergedSteps {
                 drawn == null ? null : with(drawn, nodes, text));
     }
 
-    private static DrawnStep with(DrawnStep step, List<String> nodes, UnaryOperator<String> text) {
+    static DrawnStep with(DrawnStep step, List<String> nodes, UnaryOperator<String> text) {
         PlannedScript script = step.script();
         return new DrawnStep(
                 step.name(),

@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /** What a series does next. */
 enum Move {
-    /** Waits for the child of the running turn. */
+    /** Waits for the children of the running turns. */
     FOLLOW,
     /** Has a person decide about the failed turn. */
     ASK,
@@ -18,7 +18,7 @@ enum Move {
     PAUSE,
     /** Waits out the pause between two turns. */
     REST,
-    /** Begins the first waiting turn. */
+    /** Begins the next turns. */
     BEGIN;
 
     static Move of(Series series, Instant now) {

@@ -34,12 +34,14 @@ final class PlanRuns {
     private final Children children;
     private final ReadOnlyRuns readOnlyRuns;
     private final Plans plans;
+    private final SiteTurns siteTurns;
 
-    PlanRuns(SeriesStore store, Children children, ReadOnlyRuns readOnlyRuns, Plans plans) {
+    PlanRuns(SeriesStore store, Children children, ReadOnlyRuns readOnlyRuns, Plans plans, SiteTurns siteTurns) {
         this.store = store;
         this.children = children;
         this.readOnlyRuns = readOnlyRuns;
         this.plans = plans;
+        this.siteTurns = siteTurns;
     }
 
     /**
@@ -70,11 +72,15 @@ final class PlanRuns {
 
     private boolean start(StepContext context, Series series, Turn turn) {
         Lease lease = context.lease();
-        Map<String, String> variables = new HashMap<>(new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
-        variables.put("cluster", lease.cluster());
+        String runbook = turn.runbook(series.runbook());
+        Map<String, String> variables = new HashMap<>(
+                series.ofSite()
+                        ? siteTurns.settingsFor(runbook, lease)
+                        : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
+        variables.put("cluster", series.ofSite() ? turn.name() : lease.cluster());
         variables.put("reason", lease.reason());
         try {
-            children.plan(context, series.planKey(turn), series.runbook(), variables);
+            children.plan(context, series.planKey(turn), runbook, variables);
             return true;
         } catch (RuntimeException problem) {
             Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);

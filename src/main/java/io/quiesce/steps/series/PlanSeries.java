@@ -80,6 +80,7 @@ final class PlanSeries implements ComposedSurvey {
     private final DiagramFindings diagramFindings;
     private final ChildRuns children;
     private final ParentApproval approval;
+    private final SiteTurns siteTurns;
 
     PlanSeries(
             SeriesStore store,
@@ -90,7 +91,8 @@ final class PlanSeries implements ComposedSurvey {
             DeployedDiagram diagrams,
             DiagramFindings diagramFindings,
             ChildRuns children,
-            ParentApproval approval) {
+            ParentApproval approval,
+            SiteTurns siteTurns) {
         this.store = store;
         this.nodeTurns = nodeTurns;
         this.planRuns = planRuns;
@@ -100,6 +102,7 @@ final class PlanSeries implements ComposedSurvey {
         this.diagramFindings = diagramFindings;
         this.children = children;
         this.approval = approval;
+        this.siteTurns = siteTurns;
     }
 
     @Override
@@ -114,7 +117,8 @@ final class PlanSeries implements ComposedSurvey {
                 new SeriesOrder(
                         context.inputs().getOrDefault("runbook", "").strip(),
                         context.inputs().getOrDefault("nodes", ""),
-                        context.inputs().getOrDefault("lastByCheck", "").strip()));
+                        context.inputs().getOrDefault("lastByCheck", "").strip(),
+                        null));
     }
 
     @Override
@@ -131,7 +135,7 @@ final class PlanSeries implements ComposedSurvey {
                 plans.latest(context.runId(), SeriesPlan.class).orElseThrow().order());
     }
 
-    private Outcome survey(StepContext context, SeriesOrder order) {
+    Outcome survey(StepContext context, SeriesOrder order) {
         if (planRuns.advance(context, listed(context, order))) {
             return Outcome.again(RunSeries.POLL);
         }
@@ -151,14 +155,15 @@ final class PlanSeries implements ComposedSurvey {
                     store.list(
                             lease,
                             context.workId(),
-                            nodeTurns.list(context, order),
+                            order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(lease, order),
                             new SeriesOptions(lease.settings()).pace(lease.takenAt()));
                     return store.of(context.runId()).orElseThrow();
                 });
     }
 
     private ShownPlan keep(StepContext context, SeriesOrder order, Series series) {
-        List<ChildPlan> parts = planRuns.plans(series);
+        List<ChildPlan> parts =
+                order.tiers() == null ? planRuns.plans(series) : siteTurns.forSite(planRuns.plans(series), order);
         MergedFindings merged = new MergedFindings(series.cluster(), parts);
         checks.replace(context.runId(), PART_CHECK, merged.checks(context.now()));
         List<Finding> ofChildren = merged.findings();
@@ -171,7 +176,10 @@ final class PlanSeries implements ComposedSurvey {
         Map<String, String> scripts = new HashMap<>();
         parts.forEach(part -> scripts.putAll(part.scripts()));
         SeriesPlan plan = new SeriesPlan(series.cluster(), order, series.pace(), planned, findings, ofChildren);
-        return plans.keep(context.runId(), plan, this, view(context.lease(), series, parts, findings), scripts);
+        PlanView view = order.tiers() == null
+                ? view(context.lease(), series, parts, findings)
+                : siteTurns.view(context.lease(), parts, findings);
+        return plans.keep(context.runId(), plan, this, view, scripts);
     }
 
     private List<Finding> ownFindings(Series series, Instant now) {
@@ -208,8 +216,10 @@ final class PlanSeries implements ComposedSurvey {
         for (PlannedTurn turn : ((SeriesPlan) now).turns()) {
             ((SeriesPlan) agreed)
                     .of(turn.turn())
-                    .ifPresent(before -> changes.addAll(
-                            approval.changes(children.of(turn.plan().runId()).orElseThrow(), before)));
+                    .ifPresent(before -> changes.addAll(approval.changes(
+                            children.of(turn.plan().runId()).orElseThrow(),
+                            before,
+                            turn.plan().onlyNoted())));
         }
         return changes.stream().distinct().toList();
     }

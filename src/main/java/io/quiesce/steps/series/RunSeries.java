@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Run series",
         internal = true,
-        text = "Starts the runbook of each node of the approved series, one after the other. It fails at the first "
+        text = "Starts the runs of the approved series, node by node or tier by tier. It fails at the first "
                 + "run that does not end well, and ends early for a pause. Reached again, it goes on.",
         sets = {
             @Described.Sets(name = "seriesPaused", text = "true if a person must resume the series"),
@@ -65,7 +65,7 @@ final class RunSeries implements Step {
 
     private Outcome move(StepContext context, Series series) {
         return switch (Move.of(series, context.now())) {
-            case FOLLOW -> follow(context, series.first(TurnState.RUNNING).orElseThrow());
+            case FOLLOW -> follow(context, series);
             case ASK ->
                 Outcome.failed(SeriesSentences.failure(
                         name(), series, series.first(TurnState.FAILED).orElseThrow()));
@@ -77,18 +77,23 @@ final class RunSeries implements Step {
             }
             case REST -> Outcome.again(POLL);
             case BEGIN -> {
-                store.begin(
-                        context.runId(),
-                        series.first(TurnState.WAITING).orElseThrow().name());
+                series.next().forEach(turn -> store.begin(context.runId(), turn.name()));
                 yield move(context, series(context));
             }
         };
     }
 
-    private Outcome follow(StepContext context, TurnProgress turn) {
-        if (turn.child() != null) {
-            return Outcome.again(POLL);
+    private Outcome follow(StepContext context, Series series) {
+        for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
+            if (turn.child() == null && !start(context, turn)) {
+                return move(context, series(context));
+            }
         }
+        return Outcome.again(POLL);
+    }
+
+    /** Returns false if the start is refused. */
+    private boolean start(StepContext context, TurnProgress turn) {
         PlannedChild planned = context.approvedPlan(SeriesPlan.class)
                 .of(turn.turn())
                 .orElseThrow(() -> ApprovedPlan.refusal(
@@ -96,11 +101,11 @@ final class RunSeries implements Step {
         try {
             ChildRun child = children.start(context, turn.childKey(), planned);
             context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
-            return Outcome.again(POLL);
+            return true;
         } catch (RuntimeException problem) {
             Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
             store.refused(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
-            return move(context, series(context));
+            return false;
         }
     }
 

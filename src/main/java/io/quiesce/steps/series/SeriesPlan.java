@@ -10,6 +10,7 @@ import io.quiesce.series.Turn;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The plan of a series. Its hash covers the fingerprint of each child's plan.
@@ -67,13 +68,18 @@ public record SeriesPlan(
         turns.forEach(each -> text.list(each.turn().name(), each.turn().nodes())
                 .add(each.plan().runId())
                 .add(each.plan().hash()));
+        turns.stream()
+                .flatMap(each -> Stream.ofNullable(each.turn().tier()))
+                .forEach(tier -> text.add(String.valueOf(tier.number())));
         return text.sha256();
     }
 
     @Override
     public List<PlannedAct> acts() {
         return turns.stream()
-                .map(each -> new PlannedAct(String.join(", ", each.turn().nodes()), "run " + order.runbook()))
+                .map(each -> new PlannedAct(
+                        String.join(", ", each.turn().nodes()),
+                        "run " + each.turn().runbook(order.runbook())))
                 .toList();
     }
 }

@@ -72,6 +72,7 @@ final class SeriesSentences {
 
     static Failure failure(String step, Series series, TurnProgress turn) {
         ChildRun child = turn.child();
+        boolean isCluster = turn.turn().tier() != null;
         Failure failure = child == null
                 ? Failure.of(
                         SeriesFailureReason.CHILD_NOT_STARTED,
@@ -80,9 +81,14 @@ final class SeriesSentences {
                 : Failure.of(
                         SeriesFailureReason.CHILD_NOT_DONE,
                         step,
-                        "The run for %s did not end as planned; see /runs/%s. Retry runs all of %s there again, even if it has rebooted."
-                                .formatted(turn.name(), child.id(), series.runbook()));
+                        "The run for %s did not end as planned; see /runs/%s. Retry runs all of %s there again%s."
+                                .formatted(
+                                        turn.name(),
+                                        child.id(),
+                                        turn.turn().runbook(series.runbook()),
+                                        isCluster ? "" : ", even if it has rebooted"));
         return failure.onNodes(turn.turn().nodes())
-                .skippedBy("%s stays as it is now, and the series goes on with the next node.".formatted(turn.name()));
+                .skippedBy("%s stays as it is now, and the series goes on with the next %s."
+                        .formatted(turn.name(), isCluster ? "tier all the same" : "node"));
     }
 }

@@ -106,7 +106,7 @@ final class CephCluster {
     }
 
     CephCluster planned(String runbook, Readiness.Answer answer, String reason) {
-        readiness.add(new Readiness(name, runbook, "", answer, reason, "plan-of-" + runbook, later(), null));
+        readiness.add(new Readiness(name, runbook, "", answer, reason, "plan-of-" + runbook, later(), null, null));
         return this;
     }
 

@@ -71,7 +71,7 @@ class PowerFailureIT extends PowerScenarioIT {
     /** Without its state file, the script of earlier releases goes on repeating a refused report after the failure. */
     @Test
     void aRetryOfTheEarlierScriptStartsNothingAfterThePowerIsBack() throws Exception {
-        String both = REPORT + "&cluster=ceph-lab";
+        String both = REPORT + "&cluster=vx-lab";
         Run run = new Run(port, postByCurl(both).at("/0/run").asText());
         ups().delete(both);
         run.abort("operator", "the power is back");

@@ -40,6 +40,7 @@ record PhaseTemplate(
 
     private static final String WAITING = "Waiting";
     private static final String SERIES = "roll-nodes";
+    private static final String SITE = "run-tiers";
     private static final String LIMIT = "drainLimit";
 
     static final List<PhaseTemplate> ALL = List.of(
@@ -69,6 +70,7 @@ record PhaseTemplate(
                     List.of("rolling", "series", "loop", "for each host", "one at a time"),
                     Map.of(),
                     List.of()),
+            new PhaseTemplate(SITE, 1, "seriesOutcome", List.of("site", "tier", "series"), Map.of(), List.of()),
             new PhaseTemplate(
                     "run-check",
                     1,
@@ -154,7 +156,7 @@ record PhaseTemplate(
                         Binding.TAKEN_BACK,
                         OUTCOME,
                         outcomeField(outcome, "A gateway can read it, such as ${%s == 'done'}.".formatted(outcome)));
-        if (process.equals(SERIES)) {
+        if (process.equals(SERIES) || process.equals(SITE)) {
             // tells a rejected plan from an abandoned series
             draft.fixed(Binding.TAKEN_BACK, "planDecision", "planDecision");
         }

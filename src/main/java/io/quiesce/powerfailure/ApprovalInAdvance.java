@@ -1,0 +1,97 @@
+package io.quiesce.powerfailure;
+
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.TimeFormat;
+import io.quiesce.runbooks.questions.StandingApproval;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if that has only
+ * notes. The approval for a site covers the runs of its clusters in the same way.
+ */
+@Component
+final class ApprovalInAdvance implements StandingApproval {
+
+    /** If the last report of the failure is older than this, a person must approve the plan. The power may be back. */
+    static final Duration FRESH = Duration.ofMinutes(30);
+
+    sealed interface Verdict {}
+
+    record Covered(Grant grant) implements Verdict {}
+
+    record NotCovered(String why) implements Verdict {}
+
+    private final PowerFailureRuns runs;
+    private final Approvals approvals;
+    private final Leases leases;
+    private final Plans plans;
+    private final OnBehalf onBehalf;
+    private final Clock clock;
+
+    ApprovalInAdvance(
+            PowerFailureRuns runs, Approvals approvals, Leases leases, Plans plans, OnBehalf onBehalf, Clock clock) {
+        this.runs = runs;
+        this.approvals = approvals;
+        this.leases = leases;
+        this.plans = plans;
+        this.onBehalf = onBehalf;
+        this.clock = clock;
+    }
+
+    @Override
+    public Optional<Grant> covering(String runId) {
+        return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
+    }
+
+    /** Any other task opens, and the engine decides whether the second person may answer it. */
+    @Override
+    public boolean standsFor(List<String> candidateGroups) {
+        return candidateGroups.contains(Approval.APPROVER);
+    }
+
+    /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
+    Verdict judge(String runId) {
+        PowerFailureRuns.Outage outage = runs.lockOutage(runId).orElse(null);
+        if (outage == null) {
+            return new NotCovered("No power failure is reported.");
+        }
+        if (outage.reportedAt().plus(FRESH).isBefore(Instant.now(clock))) {
+            return new NotCovered("Nobody has reported since %s that the power is away."
+                    .formatted(TimeFormat.text(outage.reportedAt())));
+        }
+        // leave two cases to people: a question that an editor added after the approval, and a changed plan
+        Optional<StoredPlan> plan =
+                plans.of(runId).filter(its -> its.lastAgreed().isEmpty());
+        if (plan.isEmpty()) {
+            return new NotCovered("The plan has changed since it was made.");
+        }
+        boolean backendToo = "true".equals(leases.ofRun(runId).settings().get("powerOffBackend"));
+        Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
+        for (Approval approval : approvals.of(outage.cluster(), outage.failedAt())) {
+            refusal = onBehalf.lacks(approval)
+                    .or(() -> approval.missing(backendToo, plan.get().findings()))
+                    .or(() -> approvals.stillCounts(approval.no())
+                            ? Optional.empty()
+                            : Optional.of("The approval in advance was withdrawn."));
+            if (refusal.isEmpty()) {
+                return new Covered(new Grant(String.valueOf(approval.approvedBy()), comment(approval)));
+            }
+        }
+        return new NotCovered(refusal.orElseThrow());
+    }
+
+    private static String comment(Approval approval) {
+        String approvedAt = TimeFormat.text(Objects.requireNonNull(approval.approvedAt()));
+        String until = TimeFormat.text(approval.until());
+        return "Approved in advance by %s and %s on %s, until %s: %s"
+                .formatted(approval.askedBy(), approval.approvedBy(), approvedAt, until, approval.reason());
+    }
+}

@@ -1,0 +1,64 @@
+package io.quiesce.story.site;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.Target;
+import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.ScriptedHosts;
+import io.quiesce.story.ScriptedOpenVStorage;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The site campus: the plain hosts in its first tier, and Ceph, Open vStorage and VxVM in its second. */
+final class ScriptedSite extends ScriptedCluster {
+
+    final ScriptedHosts apps;
+    final ScriptedCeph ceph;
+    final ScriptedOpenVStorage ovs;
+
+    private final List<String> changed = new ArrayList<>();
+
+    ScriptedSite(Clock clock) {
+        super("campus", clock);
+        apps = new ScriptedHosts(clock);
+        ceph = new ScriptedCeph(clock);
+        ovs = new ScriptedOpenVStorage(clock);
+    }
+
+    /** The cluster of each change, in the order of the changes. */
+    synchronized List<String> changedClusters() {
+        return List.copyOf(changed);
+    }
+
+    @Override
+    public synchronized CommandResult run(Target target, Command command) {
+        ScriptedCluster cluster = of(target);
+        int before = cluster.changes().size();
+        CommandResult result = cluster.run(target, command);
+        if (cluster.changes().size() > before) {
+            changed.add(cluster.name());
+        }
+        return result;
+    }
+
+    @Override
+    public void forget(Target target, String id) {
+        of(target).forget(target, id);
+    }
+
+    @Override
+    public synchronized CommandResult stop(Target target, String idPrefix) {
+        return of(target).stop(target, idPrefix);
+    }
+
+    /** No node of VxVM answers, since no run of the site has any business there. */
+    private ScriptedCluster of(Target target) {
+        return Stream.of(ceph, ovs)
+                .filter(cluster -> cluster.name().equals(target.cluster()))
+                .findFirst()
+                .orElse(apps);
+    }
+}

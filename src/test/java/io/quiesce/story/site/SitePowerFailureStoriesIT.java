@@ -1,0 +1,214 @@
+package io.quiesce.story.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.basics.Starter;
+import io.quiesce.plan.Readiness;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.Run;
+import io.quiesce.schedule.Readinesses;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.StoryRun;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
+
+/** The power fails for a site, or for a cluster of a stack without Java. */
+@Tag("matrix")
+@Tag("ci")
+class SitePowerFailureStoriesIT extends SiteStory {
+
+    @Autowired
+    private ApplicationContext beans;
+
+    @Autowired
+    private ReadOnlyStarts starts;
+
+    @Autowired
+    private Readinesses readinesses;
+
+    @BeforeEach
+    @AfterEach
+    void nothingIsApprovedOrReported() {
+        List.of(
+                        "approval_in_advance",
+                        "power_failure",
+                        "power_failure_run",
+                        "notice",
+                        "matter where kind = 'ALARM'",
+                        "readiness")
+                .forEach(rows -> jdbc.sql("delete from " + rows).update());
+    }
+
+    @Test
+    void aSiteGoesDownWithoutAnybodyAndIsThenKnownToBeOff() {
+        approveInAdvance("cluster=campus&backend=true");
+
+        StoryRun run = report("campus");
+        run.endsAt(OFF);
+
+        assertThat(run.decisions()).containsExactly("approver approve");
+        assertThat(run.column("select id_ from act_hi_taskinst where root_proc_inst_id_ = ?"))
+                .isEmpty();
+        assertThat(tasksOfChildren(run)).isEmpty();
+        assertThat(hosts.ovs.off()).contains("ovs-b1");
+        assertThat(stateAfterReport("campus")).isEqualTo("off");
+    }
+
+    @Test
+    void cephGoesDownAndCountsAsOffWhileItsClientStaysOn() {
+        approveInAdvance("cluster=ceph&cluster=ovs&backend=true");
+
+        report("ceph").until("the end", () -> lockedClusters().isEmpty());
+
+        assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
+        assertThat(stateAfterReport("ceph")).isEqualTo("off");
+        assertThat(stateAfterReport("vx")).isEqualTo("refused");
+    }
+
+    @Test
+    void aReportApprovesAPlanThatWaitsAlready() {
+        approveInAdvance("cluster=hosts");
+        StoryRun run = storyOf(Run.start(port, "hosts-shutdown", Map.of("cluster", "hosts", "reason", "work"))
+                .id());
+        run.asks(PLAN);
+
+        assertThat(stateAfterReport("hosts")).isEqualTo("running");
+        letQuiesceAnswer();
+
+        run.endsAt("End_HostsAreOff");
+        assertThat(run.decisions()).containsExactly("approver approve");
+    }
+
+    @Test
+    void neitherAClustersApprovalNorALateOneCoversTheSite() {
+        approveInAdvance("cluster=hosts&cluster=ceph&cluster=ovs");
+        StoryRun run = report("campus");
+        run.asks(PLAN);
+        time.pass(Duration.ofSeconds(5));
+        approveInAdvance("cluster=campus");
+
+        assertThat(stateAfterReport("campus")).isEqualTo("running");
+        letQuiesceAnswer();
+        assertThat(run.questions()).containsExactly(PLAN);
+        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
+
+        ups().delete("/power-failure?cluster=campus");
+        letQuiesceAnswer();
+        run.endsAt("End_PlanWasRejected");
+        assertThat(hosts.changedClusters()).isEmpty();
+    }
+
+    @Test
+    void aWarningAtAClustersTurnRaisesAnAlarmAndOutlastsTheReturnOfThePower() {
+        hosts.ceph.answer("check-unknown-clients", 1, "Not in the inventory\nobject: vms/ledger on db-1");
+        approveInAdvance("cluster=campus");
+        StoryRun ceph = runOf(report("campus"), "ceph");
+        ceph.asks(PLAN);
+
+        letQuiesceAnswer();
+        assertThat(ceph.column("select subject from matter where kind = 'ALARM' and root_id = ?"))
+                .hasSize(1);
+        assertThat(stateAfterReport("ceph")).isEqualTo("running");
+
+        ups().delete("/power-failure?cluster=campus");
+        letQuiesceAnswer();
+        assertThat(ceph.questions()).containsExactly(PLAN);
+        assertThat(hosts.ceph.changes()).isEmpty();
+    }
+
+    @Test
+    void aSiteIsPlannedAgainWhenASilentBmcAnswers() {
+        approveInAdvance("cluster=campus");
+        hosts.ceph.fault("ce-2", Fault.BMC_DEAD);
+        StoryRun first = report("campus");
+        first.asks(PLAN);
+        letQuiesceAnswer();
+
+        hosts.ceph.fix("ce-2", Fault.BMC_DEAD);
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            ReflectionTestUtils.invokeMethod(beans.getBean("silentBmcs"), "schedule");
+            return !first.decisions().isEmpty();
+        });
+
+        assertThat(first.decisions()).containsExactly("powersupply reject");
+        storyOf(jdbc.sql("select root_id from lease where lock_key = 'campus'")
+                        .query(String.class)
+                        .single())
+                .endsAt(OFF);
+    }
+
+    @Test
+    void readinessWarnsOnceAShutdownHasOutlastedTheBattery() {
+        assertThat(checkReadiness().answer()).isEqualTo(Readiness.Answer.READY);
+        assertThat(readinesses.all())
+                .singleElement()
+                .extracting(Readiness::lastRunSeconds)
+                .isNull();
+
+        hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+        StoryRun slow = start(SHUTDOWN, Map.of("leaveOut", "ceph,ovs")).approve();
+        StoryRun.Question failure = runOf(slow, "hosts").asks("Task_ResolveFailure");
+        time.pass(Duration.ofMinutes(11));
+        hosts.apps.fix("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+        failure.answer("retry");
+        slow.endsAt(OFF);
+        hosts.apps.nodes().forEach(hosts.apps::switchOnByHand);
+
+        Readiness readiness = checkReadiness();
+        assertThat(readiness.answer()).isEqualTo(Readiness.Answer.WARNINGS);
+        assertThat(readiness.lastRunSeconds()).isGreaterThanOrEqualTo(660);
+        assertThat(readiness.reason()).contains("battery lasts 10 min");
+    }
+
+    private Readiness checkReadiness() {
+        storyOf(starts.planOnly(SHUTDOWN, Map.of("cluster", "campus", "reason", "daily"), Starter.SCHEDULE))
+                .endsAt("PlanReady");
+        return readinesses.of("campus").get(0);
+    }
+
+    private Desk ups() {
+        return new Desk(port, "powersupply");
+    }
+
+    private void approveInAdvance(String what) {
+        LocalDate until =
+                LocalDate.ofInstant(hosts.timeOn("db-1"), ZoneOffset.UTC).plusDays(2);
+        new Desk(port, "operator").post("/in-advance?%s&reason=batteries&until=%s".formatted(what, until), null);
+        long no = jdbc.sql("select no from approval_in_advance where approved_by is null")
+                .query(Long.class)
+                .single();
+        new Desk(port, "approver").post("/in-advance/" + no + "/approve", null);
+    }
+
+    private StoryRun report(String name) {
+        Desk.Answer begun = ups().post("/power-failure?cluster=" + name, null);
+        assertThat(begun.body().at("/0/state").asText())
+                .as(begun.body().toString())
+                .isEqualTo("started");
+        return storyOf(begun.body().at("/0/run").asText());
+    }
+
+    private String stateAfterReport(String name) {
+        return ups().post("/power-failure?cluster=" + name, null)
+                .body()
+                .at("/0/state")
+                .asText();
+    }
+
+    private void letQuiesceAnswer() {
+        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
+    }
+}
