@@ -13,7 +13,7 @@ from seed_files import fresh_root, write
 
 KERNEL = ("4.18.0-372.9.1.el8.x86_64", "#1 SMP Fri Apr 15 22:12:19 EDT 2022")
 PRETENDED = (
-    "df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo systemctl journalctl"
+    "df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo systemctl journalctl yum needs-restarting"
     " vxclustadm vxdctl vxdg vxprint vxtask vxstat vxvol vxfenadm gabconfig fsclustadm mount umount vxumount exportfs losetup"
 ).split()
 OF_VCS = "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount".split()
@@ -30,11 +30,12 @@ def mount_points(definition):
 
 
 def make_tree(node_dir, node, definition):
-    root = fresh_root(node_dir, node, ("etc/vx", "var/tmp", "var/lib/nfs", "dev/vx/dsk", "dev/vx/rdsk", "dev/odm", ".faulted"))
+    root = fresh_root(node_dir, node, ("boot", "etc/vx", "var/tmp", "var/lib/nfs", "dev/vx/dsk", "dev/vx/rdsk", "dev/odm", ".faulted"))
     for directory in mount_points(definition):
         os.makedirs(root + directory)
     for name in ("cluster", "ctl", "fid", "ktrace", "stats"):
         write(root + "/dev/odm/" + name, "")
+    write(root + "/boot/release", KERNEL[0] + "\n")
     write(root + "/etc/machine-id", node["machineId"].ljust(32, "0") + "\n")
     write(root + "/etc/os-release", 'NAME="Red Hat Enterprise Linux"\nVERSION="8.6 (Ootpa)"\nID="rhel"\nID_LIKE="fedora"\nVERSION_ID="8.6"\n')
     write(root + "/etc/redhat-release", "Red Hat Enterprise Linux release 8.6 (Ootpa)\n")

@@ -95,7 +95,7 @@ quiesce:
         - { name: vpool1, mount: /mnt/vpool1, config: /opt/OpenvStorage/config/storagedriver/storagedriver/vpool1.json }
     - name: vx
       stack: vxvm
-      reboot: { patch: install-updates }
+      reboot: { patch: install-updates, needed: needs-reboot }
       nodes:
         - name: vb-1
           address: 127.0.0.1

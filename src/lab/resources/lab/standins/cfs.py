@@ -208,6 +208,7 @@ def fsclustadm(arguments):
         if vx_programs.here().mounts(node_state.NODE):
             return fail(inferred_vxvm.CFS_STILL_MOUNTED)
         vx_programs.act(lambda now: now.node(node_state.NODE).update({"cfs": False}))
+        node_state.effect("cfs stopped", node_state.NODE)
         return 0
     if len(words) != 2 or words[0] not in ("showprimary", "setprimary", "listmount"):
         return fail("UX:vxfs fsclustadm: ERROR: usage: fsclustadm [-v] showprimary|setprimary|listmount mount_point\n")

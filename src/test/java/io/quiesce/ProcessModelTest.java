@@ -213,7 +213,11 @@ class ProcessModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"vxvm-clean-leave.bpmn, Call_LeaveCluster", "leave-cluster.bpmn, Task_LeaveCluster"})
+    @CsvSource({
+        "vxvm-clean-leave.bpmn, Call_LeaveCluster",
+        "vxvm-reboot-node.bpmn, Call_LeaveCluster",
+        "leave-cluster.bpmn, Task_LeaveCluster"
+    })
     void thePointOfNoReturnIsMarked(String file, String element) {
         assertThat(MODELS.get(file).getModelElementsByType(Association.class))
                 .singleElement()

@@ -60,6 +60,8 @@ public enum Fault {
 
     /** The node has I/O fencing, and the port of CFS stays open when it has left. */
     GAB_PORTS_OPEN,
+    /** The node refuses to close the port of CFS. */
+    CFS_DOES_NOT_STOP,
     /** The program dd has the volume journal open. */
     JOURNAL_HELD,
     /** The program rman has a file open in /data. */

@@ -10,7 +10,7 @@ import java.util.Set;
 /**
  * The hosts of {@link ScriptedVxvm} under VCS. The parallel groups cvm and data_mnt control the membership and /data. The
  * failover group oradb runs on vb-2, where its program oracle has a file open in /data. A node that has booted runs VCS,
- * but brings no group online by itself.
+ * but brings no group online by itself unless {@link #joinAtBoot} was called.
  */
 public final class ScriptedVcs extends ScriptedVxvm {
 
@@ -22,6 +22,9 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     private final Set<String> frozen = new HashSet<>();
     private final Set<String> askedToJoin = new HashSet<>();
+    private final Set<String> stopped = new HashSet<>();
+    private boolean joinsAtBoot;
+    private String engineShutdown = "Enable";
     private String databaseNode = "vb-2";
     private String databaseType = "Oracle";
 
@@ -32,6 +35,22 @@ public final class ScriptedVcs extends ScriptedVxvm {
             String[] words = line.substring(line.lastIndexOf("hagrp -")).strip().split(" ");
             return request(words[1], words[2], words[4]);
         });
+        on(".*\nhastop -local -noautodisable", (node, line) -> {
+            stopped.add(node);
+            return changed("stop-vcs", node);
+        });
+    }
+
+    public synchronized void joinAtBoot() {
+        joinsAtBoot = true;
+    }
+
+    public synchronized void setEngineShutdown(String value) {
+        engineShutdown = value;
+    }
+
+    public synchronized void startVcsByHand(String node) {
+        stopped.remove(node);
     }
 
     public synchronized void freeze(String group) {
@@ -67,6 +86,7 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     /** VCS accepts the request at once. A refusal by the members shows later, as a fault of the group. */
     private CommandResult startCvm(String node) {
+        stopped.remove(node);
         askedToJoin.add(node);
         join(node);
         return prints("");
@@ -91,7 +111,21 @@ public final class ScriptedVcs extends ScriptedVxvm {
         }
     }
 
+    @Override
+    public void booted(String node) {
+        super.booted(node);
+        stopped.remove(node);
+        if (joinsAtBoot) {
+            joinByHand(node);
+        }
+    }
+
     // Answers
+
+    @Override
+    boolean runsMonitor(String node) {
+        return isUp(node) && !stopped.contains(node);
+    }
 
     private String state(String group, String node) {
         if (group.equals(CVM) && isLeaving(node)) {
@@ -110,9 +144,12 @@ public final class ScriptedVcs extends ScriptedVxvm {
     }
 
     @Override
-    public Framed monitor(Framed sections) {
+    public Framed monitor(Framed sections, String asked) {
+        if (!runsMonitor(asked)) {
+            return sections.part("summary", 1, "VCS ERROR V-16-1-10600 Cannot connect to VCS engine");
+        }
         StringBuilder summary = new StringBuilder("-- SYSTEM STATE\n-- System State Frozen\n");
-        nodes().forEach(node -> summary.append("A  %s %s 0\n".formatted(node, isUp(node) ? "RUNNING" : "FAULTED")));
+        nodes().forEach(node -> summary.append("A  %s %s 0\n".formatted(node, systemState(node))));
         summary.append("-- GROUP STATE\n-- Group System Probed AutoDisabled State\n");
         StringBuilder states = new StringBuilder("#Group Attribute System Value\n");
         StringBuilder attributes = new StringBuilder(states);
@@ -133,8 +170,15 @@ public final class ScriptedVcs extends ScriptedVxvm {
                 .part(
                         "dependencies",
                         "#Parent Child Relationship\ndata_mnt cvm online local firm\noradb data_mnt online local firm")
-                .part("engine", "Enable")
+                .part("engine", engineShutdown)
                 .part("cfs", cfsStatus());
+    }
+
+    private String systemState(String node) {
+        if (stopped.contains(node)) {
+            return "EXITED";
+        }
+        return isUp(node) ? "RUNNING" : "FAULTED";
     }
 
     private String attributes(String group) {
@@ -162,8 +206,8 @@ public final class ScriptedVcs extends ScriptedVxvm {
 
     private String cfsStatus() {
         StringBuilder table = new StringBuilder("NODE CLUSTER MANAGER STATE CVM STATE\n");
-        nodes().forEach(node -> table.append(
-                "%s %srunning %srunning\n".formatted(node, isUp(node) ? "" : "not-", isMember(node) ? "" : "not-")));
+        nodes().forEach(node -> table.append("%s %srunning %srunning\n"
+                .formatted(node, runsMonitor(node) ? "" : "not-", isMember(node) ? "" : "not-")));
         return table.toString();
     }
 

@@ -26,6 +26,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Set<String> members = new HashSet<>(nodes());
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> mounted = new HashSet<>(nodes());
+    private final Set<String> withCfs = new HashSet<>(nodes());
     private final Map<String, String> reasons = new HashMap<>();
     private String master = "vb-1";
     private String primary = "vb-1";
@@ -35,7 +36,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     public ScriptedVxvm(Clock clock) {
         super("vx", clock, "vb-1", "vb-2");
         application("batch", "vb-2");
-        on(".*ask summary .*", (node, line) -> prints(monitor(new Framed())));
+        on(".*ask summary .*", (node, line) -> prints(monitor(new Framed(), node)));
         on(".*ask nodestate .*", (node, line) -> prints(new Framed().part("nodestate", nodeState(node))));
         on(
                 ".*ask recovery .*",
@@ -58,6 +59,7 @@ public class ScriptedVxvm extends ScriptedCluster {
             master = line.substring(line.lastIndexOf(' ') + 1);
             return changed("master", master);
         });
+        on(".*\nfsclustadm cfsdeinit", (node, line) -> stopCfs(node));
         on(".*\nvxclustadm stopnode", (node, line) -> leave(node));
         on(".*\nvxclustadm .* startnode", (node, line) -> join(node));
     }
@@ -72,6 +74,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     public synchronized void joinByHand(String node) {
         members.add(node);
+        withCfs.add(node);
         reasons.remove(node);
         reconfigurations++;
     }
@@ -85,8 +88,12 @@ public class ScriptedVxvm extends ScriptedCluster {
     // For a monitor
 
     /** Adds the answers of the cluster monitor to a probe. */
-    public Framed monitor(Framed sections) {
+    public Framed monitor(Framed sections, String node) {
         return sections.part("summary", 127, NO_VCS);
+    }
+
+    boolean runsMonitor(String node) {
+        return false;
     }
 
     public final boolean isLeaving(String node) {
@@ -108,6 +115,20 @@ public class ScriptedVxvm extends ScriptedCluster {
                 takeOut(node, CLEAN_LEAVE);
             }
         }
+    }
+
+    @Override
+    public void booted(String node) {
+        reasons.remove(node);
+        withCfs.remove(node);
+    }
+
+    private CommandResult stopCfs(String node) {
+        if (has(node, Fault.CFS_DOES_NOT_STOP)) {
+            return exits(1, "UX:vxfs fsclustadm: ERROR: V-3-25608: cfsdeinit failed");
+        }
+        withCfs.remove(node);
+        return changed("stop-cfs", node);
     }
 
     private void takeOut(String node, String reason) {
@@ -173,7 +194,7 @@ public class ScriptedVxvm extends ScriptedCluster {
         if (has(node, Fault.FENCING)) {
             sections.part("fencing", Samples.FENCING.replace("1 in state  8 (running)", "1 in state  4 (fencing)"));
         }
-        monitor(sections);
+        monitor(sections, node);
         return needsRecovery() && isMember(node)
                 ? volumes(sections, node).part("recovery", recoveredBlocks())
                 : volumes(sections, node);
@@ -218,9 +239,9 @@ public class ScriptedVxvm extends ScriptedCluster {
                 .collect(Collectors.joining());
         String ofCvm = "Port v gen 967916 membership %1$s\nPort w gen 967917 membership %1$s".formatted(ids);
         return "GAB Port Memberships\n" + "=".repeat(63) + "\nPort a gen 967901 membership 01\n"
-                + (has(node, Fault.GAB_PORTS_OPEN)
-                        ? "Port b gen 967902 membership 01\nPort f gen 967903 membership 01\n"
-                        : "")
+                + (has(node, Fault.GAB_PORTS_OPEN) ? "Port b gen 967902 membership 01\n" : "")
+                + (withCfs.contains(node) ? "Port f gen 967903 membership 01\n" : "")
+                + (runsMonitor(node) ? "Port h gen 967904 membership 01\n" : "")
                 + (isMember(node) ? ofCvm : "");
     }
 

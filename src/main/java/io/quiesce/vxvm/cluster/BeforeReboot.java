@@ -40,10 +40,15 @@ public final class BeforeReboot {
         return portsInTheWay(member).stream().filter(STAY_OPEN::contains).toList();
     }
 
+    /** Returns the ports of CFS, VCS and CVM that are open on the node, with or without fencing. */
+    public static List<String> openPorts(Member node) {
+        return node.ports().members().keySet().stream()
+                .filter(IN_THE_WAY::contains)
+                .sorted()
+                .toList();
+    }
+
     private static List<String> portsInTheWay(Member node) {
-        Set<String> open = node.ports().members().keySet();
-        return open.contains(FENCING)
-                ? open.stream().filter(IN_THE_WAY::contains).sorted().toList()
-                : List.of();
+        return node.ports().members().containsKey(FENCING) ? openPorts(node) : List.of();
     }
 }

@@ -36,7 +36,8 @@ public final class Clustering {
     /**
      * A starting engine may bring CVM online by itself (AutoStartList), and would then refuse the request. The engine
      * waits for I/O fencing, which retries for minutes. If the engine does not come up, the script prints the last VCS
-     * error since the start. It adds the last fencing error, which may date from the boot.
+     * error since the start. It adds the last fencing error, which may date from the boot. A fresh engine must
+     * probe the group's resources before it takes a request, so the script waits for that too.
      */
     @SuppressWarnings("InlineFormatString") // a script of this length would bury its method
     private static final String JOIN_UNDER_VCS =
@@ -66,6 +67,14 @@ public final class Clustering {
                 sleep 2
               done
             fi
+            unprobed() {
+              timeout -s KILL 10 hastatus -sum 2>/dev/null | %s '$1 == "B" && $2 == g && $3 == s && $4 == "N"'
+            }
+            tries=0
+            while [ -n "$(unprobed)" ] && [ "$tries" -lt %d ]; do
+              tries=$((tries + 1))
+              sleep 2
+            done
             case $(%s 2>/dev/null) in *ONLINE*|*STARTING*) echo 'VCS has begun by itself'; exit 0;; esac
             %s
             """;
@@ -134,7 +143,9 @@ public final class Clustering {
         String state = CommandLine.of("timeout", "-s", "KILL", "10", "hasys", "-state", system);
         String groupState = CommandLine.of("timeout", "-s", "KILL", "10", "hagrp", "-state", group, "-sys", system);
         String online = CommandLine.of("hagrp", "-online", group, "-sys", system);
-        return JOIN_UNDER_VCS.formatted(state, CommandLine.leavingDaemon("hastart"), TRIES, groupState, online);
+        String awk = CommandLine.of("awk", "-v", "g=" + group, "-v", "s=" + system);
+        return JOIN_UNDER_VCS.formatted(
+                state, CommandLine.leavingDaemon("hastart"), TRIES, awk, TRIES, groupState, online);
     }
 
     private Reading<ActReceipt> act(Target on, String id, String script) {

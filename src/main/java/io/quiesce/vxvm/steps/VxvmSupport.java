@@ -5,6 +5,7 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
@@ -12,10 +13,14 @@ import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import io.quiesce.vxvm.Vxvm;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.steps.reboot.RebootVeto;
 import io.quiesce.vxvm.steps.rejoin.ListWhatWasTaken;
+import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.vxvm.steps.status.CheckMembers;
 import java.util.Collection;
@@ -23,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -30,15 +36,19 @@ import org.springframework.stereotype.Component;
 @Component
 public final class VxvmSupport implements StackSupport {
 
+    private static final StartSetting SERVICE_GROUPS =
+            StartSetting.choice("serviceGroups", "switch", "offline", "switch");
+
+    private static final Map<String, StartSetting> OF_LEAVE =
+            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE, "serviceGroups", SERVICE_GROUPS);
+
     public static final Map<String, Map<String, StartSetting>> RUNBOOKS = Map.of(
             "vxvm-clean-leave",
-            Map.of(
-                    "drainLimit",
-                    StartSetting.DRAIN_LIMIT,
-                    "node",
-                    StartSetting.NODE,
-                    "serviceGroups",
-                    StartSetting.choice("serviceGroups", "switch", "offline", "switch")),
+            OF_LEAVE,
+            SurveyedLeave.REBOOT,
+            OF_LEAVE,
+            "vxvm-rolling-reboot",
+            Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "serviceGroups", SERVICE_GROUPS),
             SurveyedRejoin.REJOIN,
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT, "node", StartSetting.NODE),
             Vxvm.STACK.statusRunbook(),
@@ -79,6 +89,36 @@ public final class VxvmSupport implements StackSupport {
         return members.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Failures.onNodes(STILL_MEMBER, "Shut down hosts", members, "The nodes stay on."));
+    }
+
+    @Override
+    public Optional<Failure> owedBeforeReboot(StepContext context, Collection<Target> going) {
+        if (!context.cluster().stack().equals(Vxvm.STACK)) {
+            return Optional.empty();
+        }
+        return owedBeforeOff(context, going).or(() -> going.stream()
+                .flatMap(target -> RebootVeto.of(target, new ClusterMembers(context).probe(target)).stream())
+                .findFirst());
+    }
+
+    /** While the master stays, the plans of the other nodes stay valid, and its role moves only once. */
+    @Override
+    public Map<String, String> lastInSeries(StepContext context) {
+        Cluster cluster = context.cluster();
+        if (!cluster.stack().equals(Vxvm.STACK)) {
+            return Map.of();
+        }
+        return new ClusterMembers(context)
+                .memberships(cluster.name(), cluster.nodeNames()).entrySet().stream()
+                        .filter(node -> node.getValue()
+                                .asOptional()
+                                .filter(VxvmSupport::isMaster)
+                                .isPresent())
+                        .collect(Collectors.toMap(Map.Entry::getKey, node -> "CVM master"));
+    }
+
+    private static boolean isMaster(Membership node) {
+        return node.isMember() && node.nodeId().equals(node.masterId());
     }
 
     @Override

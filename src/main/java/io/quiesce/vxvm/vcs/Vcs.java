@@ -3,6 +3,7 @@ package io.quiesce.vxvm.vcs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * VCS as one node sees it.
@@ -34,6 +35,11 @@ public record Vcs(
     /** Returns the service group that holds the CVMCluster resource. */
     public Optional<ServiceGroup> cvm() {
         return groups.stream().filter(ServiceGroup::isCvm).findFirst();
+    }
+
+    /** Whether {@code EngineShutdown} lets {@code hastop -local} pass without a prompt. */
+    public boolean allowsLocalStop() {
+        return Set.of("Enable", "DisableClusStop", "PromptClusStop").contains(engineShutdown);
     }
 
     /** False for a group that VCS does not know. */

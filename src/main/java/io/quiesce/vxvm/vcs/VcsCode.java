@@ -45,6 +45,10 @@ public enum VcsCode implements FindingCode {
             "VCS says of this resource on {system} that it is {flag}. What that means is not known here.",
             "system",
             "flag"),
+    ENGINE_MAY_NOT_STOP(
+            "EngineShutdown is {value}, so VCS cannot be stopped on the node before its reboot. Set it to Enable,"
+                    + " DisableClusStop or PromptClusStop.",
+            "value"),
     ENGINE_SHUTDOWN_PROMPTS(
             "EngineShutdown is {value}: this run never sends hastop, but whoever stops VCS later is asked by it,"
                     + " and a script hangs.",

@@ -60,8 +60,12 @@ public final class Shipped {
                 Set.of("cluster", "reason", "node"), Set.of("planOnly", "drainLimit", "serviceGroups", "vms"));
         RunbookStartVariables ofAnyStack = new RunbookStartVariables(
                 Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "leaveOut", "node"));
-        Set<String> forOneNode =
-                Set.of("open-vstorage-stop-server", "open-vstorage-reboot-node", "vxvm-clean-leave", "vxvm-rejoin");
+        Set<String> forOneNode = Set.of(
+                "open-vstorage-stop-server",
+                "open-vstorage-reboot-node",
+                "vxvm-clean-leave",
+                "vxvm-reboot-node",
+                "vxvm-rejoin");
         return RUNBOOKS.stream().map(Runbook::id).collect(Collectors.toMap(id -> id, id -> {
             if (id.matches("(ceph|hosts)-.*")) {
                 return ofAnyStack;

@@ -115,6 +115,13 @@ class HarmfulEditsTest {
                     "RunSeries refuses a plan that is not approved"),
             entry("a step taken out: roll-nodes, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: vxvm-clean-leave, renewOldPlan", LOOKS_AFRESH),
+            entry("a phase taken out: vxvm-reboot-node, close-gab-ports", "RebootVeto: no reboot with open ports"),
+            entry("a phase taken out: vxvm-reboot-node, reboot-nodes", LESS_IS_DONE),
+            entry(
+                    "a phase taken out: vxvm-reboot-node, watch-recovery",
+                    "LeaveFindings: a resynchronisation blocks the plan of the next node"),
+            entry("a condition inverted: vxvm-reboot-node, stepsSkipped", ONLY_TOLD),
+            entry("a step taken out: vxvm-reboot-node, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: vxvm-rejoin, renewOldPlan", LOOKS_AFRESH));
 
     @Test

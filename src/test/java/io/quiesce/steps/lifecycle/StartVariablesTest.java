@@ -103,7 +103,11 @@ class StartVariablesTest {
                 .filteredOn(runbook -> runbook.getValue().required().contains("node"))
                 .extracting(Map.Entry::getKey)
                 .containsExactlyInAnyOrder(
-                        "open-vstorage-stop-server", "open-vstorage-reboot-node", "vxvm-clean-leave", "vxvm-rejoin");
+                        "open-vstorage-stop-server",
+                        "open-vstorage-reboot-node",
+                        "vxvm-clean-leave",
+                        "vxvm-reboot-node",
+                        "vxvm-rejoin");
     }
 
     @Test

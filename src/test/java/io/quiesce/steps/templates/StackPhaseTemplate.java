@@ -40,6 +40,7 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
             new StackPhaseTemplate(OPEN_VSTORAGE, "start-rabbitmq", 1, "Start RabbitMQ"),
             new StackPhaseTemplate(OPEN_VSTORAGE, "start-virtual-machines", 1, "Start virtual machines"),
             new StackPhaseTemplate(OPEN_VSTORAGE, "stop-virtual-machines", 1, "Stop virtual machines"),
+            new StackPhaseTemplate(VERITAS, "close-gab-ports", 1, "Close GAB ports"),
             new StackPhaseTemplate(VERITAS, "close-volumes", 1, "Close shared volumes"),
             new StackPhaseTemplate(VERITAS, "halt-applications", 1, "Halt service groups and applications"),
             new StackPhaseTemplate(VERITAS, "hand-over-master", 1, "Hand over master role"),

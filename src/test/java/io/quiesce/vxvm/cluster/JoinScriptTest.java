@@ -111,6 +111,15 @@ class JoinScriptTest {
     }
 
     @Test
+    void waitsUntilAFreshEngineHasProbedTheGroupOnThisNode() throws Exception {
+        file("summary", "B  cvm vx1 N N OFFLINE\n");
+        program("hastatus", "cat \"$home/summary\"; echo 'B  cvm vx2 N N OFFLINE'; echo 'B  web vx1 N N OFFLINE'");
+        program("sleep", "echo sleep >> \"$home/effects\"; echo 'B  cvm vx1 Y N OFFLINE' > \"$home/summary\"");
+
+        assertJoinsBy("sleep", "hagrp -online cvm -sys vx1");
+    }
+
+    @Test
     void leavesVcsAloneIfItJoinsByItself() throws Exception {
         file("group", "OFFLINE|STARTING\n");
         assertThat(join()).isZero();

@@ -1,39 +1,12 @@
 package io.quiesce.vxvm.steps.leave;
 
-import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.hosts.Applications;
-import io.quiesce.inventory.Application;
-import io.quiesce.inventory.Cluster;
-import io.quiesce.lease.Lease;
-import io.quiesce.plan.Finding;
-import io.quiesce.steps.hosts.HostCheck;
-import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
-import io.quiesce.steps.plan.ShownPlan;
-import io.quiesce.vxvm.cluster.Member;
-import io.quiesce.vxvm.cluster.Membership;
-import io.quiesce.vxvm.plan.LeaveFindings;
-import io.quiesce.vxvm.plan.LeavePlan;
-import io.quiesce.vxvm.plan.LeaveSurvey;
-import io.quiesce.vxvm.probes.GroupPrograms;
-import io.quiesce.vxvm.probes.OpenVolumes;
-import io.quiesce.vxvm.steps.state.ClusterMembers;
-import io.quiesce.vxvm.steps.state.LeaveWording;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
-import io.quiesce.vxvm.volumes.Openness;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Reads the membership twice, so that {@link LeaveFindings} can tell whether the cluster is quiet. */
 @Described(
         name = "Run pre-flight checks for leave",
         keywords = {"survey", "plan"},
@@ -47,12 +20,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyMember implements PlanSurvey {
 
-    private final ApprovedPlan plans;
-    private final HostCheck hosts;
+    private final LeavePlanner planner;
 
-    SurveyMember(ApprovedPlan plans, HostCheck hosts) {
-        this.plans = plans;
-        this.hosts = hosts;
+    SurveyMember(LeavePlanner planner) {
+        this.planner = planner;
     }
 
     @Override
@@ -62,45 +33,6 @@ final class SurveyMember implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
-        Lease lease = context.lease();
-        Cluster cluster = context.cluster();
-        String node = lease.setting("node");
-        LeaveSurvey survey = survey(context, cluster, node);
-        LeavePlan plan =
-                LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
-        List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
-                .flatMap(look -> look.asOptional().stream())
-                .map(Member::node)
-                .toList();
-        List<Finding> findings = hosts.addTo(LeaveFindings.of(cluster, survey, plan), context, answering, List.of());
-        SurveyedLeave surveyed = new SurveyedLeave(plan, findings);
-        ShownPlan shown =
-                plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed, survey.openness()));
-        return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
-    }
-
-    private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {
-        Target target = new Target(cluster.name(), node);
-        Map<String, Reading<Member>> looks = new TreeMap<>(new ClusterMembers(context).probeAll());
-        Reading<Openness> openness = Reading.readable(() -> new OpenVolumes(context.runner()).read(target));
-        Set<String> running = new TreeSet<>();
-        Map<String, String> unknown = new TreeMap<>();
-        Applications applications = new Applications(context.runner());
-        for (Application application : cluster.applications()) {
-            Reading<Boolean> runs = applications.runs(target, application);
-            if (runs instanceof Reading.NotRead<Boolean> failed) {
-                unknown.put(application.name(), failed.why());
-            } else if (runs.orElseThrow()) {
-                running.add(application.name());
-            }
-        }
-        Reading<Member> leaving = looks.remove(node);
-        List<String> nodes = cluster.nodeNames();
-        Map<String, Reading<Membership>> later = new ClusterMembers(context).memberships(cluster.name(), nodes);
-        Map<String, Set<String>> programs =
-                leaving.asOptional().flatMap(Member::vcs).isPresent()
-                        ? GroupPrograms.read(context.runner(), target)
-                        : Map.of();
-        return new LeaveSurvey(node, leaving, openness, looks, later, running, unknown, programs);
+        return planner.run(context, this, false);
     }
 }

@@ -135,7 +135,9 @@ final class VerifyLeave implements Step {
         }
         String verdict = cleanly ? " has left cleanly: " : " has left, but not cleanly: ";
         round.note(round.node().node() + verdict + evidence);
-        member.flatMap(BeforeReboot::warning).ifPresent(warning -> {
+        boolean closesPorts =
+                cleanly && round.context().approvedPlan(SurveyedLeave.class).reboots();
+        member.filter(any -> !closesPorts).flatMap(BeforeReboot::warning).ifPresent(warning -> {
             round.note(warning);
             Target node = round.node();
             cautions.keep(round.runId(), Caution.warning(node.cluster(), node.node(), BeforeReboot.TOPIC, warning));

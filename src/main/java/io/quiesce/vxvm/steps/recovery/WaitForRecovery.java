@@ -15,7 +15,6 @@ import io.quiesce.vxvm.cluster.Recovery;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.RejoinPlan;
-import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +46,7 @@ final class WaitForRecovery implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
+        RejoinPlan plan = RejoinPlan.approved(context);
         NodeRound round = steps.round(this, context, plan.target());
         Map<String, Reading<Member>> looks = round.members().probeEach(plan.cluster(), plan.members());
         if (Member.answeredAmong(looks).isEmpty()) {

@@ -27,7 +27,6 @@ import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.RejoinPlan;
-import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,7 +76,7 @@ final class JoinCluster implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
+        RejoinPlan plan = RejoinPlan.approved(context);
         NodeRound round = steps.round(this, context, plan.target());
         Reading<Member> own = round.readMember();
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
@@ -99,7 +98,10 @@ final class JoinCluster implements Step {
     private Outcome finish(StepContext context, String node, Map<String, Reading<Member>> others) {
         drains.keep(context, DRAIN, "reasons", List.of());
         context.note(node + " is a member: " + VxvmStepSentences.agreementClause(others));
-        records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        // the record of a reboot stays open until all is back, so that a rejoin can finish the work
+        if (!records.of(context.runId()).isPastReturn()) {
+            records.change(context.runId(), record -> record.withNode(node).withLeave(LeaveProgress.BACK));
+        }
         return Outcome.done();
     }
 

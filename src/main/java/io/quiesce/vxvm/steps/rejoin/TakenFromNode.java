@@ -12,7 +12,7 @@ import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import org.springframework.stereotype.Component;
 
-/** Finds the record to undo: the run's own after an abandoned leave, or the earlier leave's during a rejoin. */
+/** Finds the record to undo: the earlier leave's during a rejoin, otherwise the run's own. */
 @Component
 final class TakenFromNode {
 

@@ -24,6 +24,10 @@ public record ClusterMembers(StepContext context) {
         return probeEach(cluster.name(), cluster.nodeNames());
     }
 
+    public Reading<Member> probe(Target node) {
+        return Reading.readable(() -> new MemberProbe(context.runner()).read(node));
+    }
+
     /** Probes the given nodes and returns the results by name. An empty collection is allowed. */
     public Map<String, Reading<Member>> probeEach(String cluster, Collection<String> nodes) {
         return probeEach(cluster, nodes, new MemberProbe(context.runner())::read);

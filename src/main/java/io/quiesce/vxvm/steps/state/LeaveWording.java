@@ -18,10 +18,11 @@ public final class LeaveWording {
 
     public static PlanView view(Lease lease, SurveyedLeave surveyed, Reading<Openness> openness) {
         LeavePlan plan = surveyed.plan();
-        String title = "take %s out of %s".formatted(plan.node(), plan.cluster());
+        String title =
+                (surveyed.reboots() ? "reboot %s of %s" : "take %s out of %s").formatted(plan.node(), plan.cluster());
         return PlanView.of(lease, title, PlanRow.numbered(surveyed.acts()), surveyed.findings())
-                .withOthers("While %s leaves, no node can use the shared disks. That usually takes seconds."
-                        .formatted(plan.node()))
+                .withOthers("While %s %s, no node can use the shared disks. That usually takes seconds."
+                        .formatted(plan.node(), surveyed.reboots() ? "leaves or joins" : "leaves"))
                 .withVolumes(volumes(openness));
     }
 

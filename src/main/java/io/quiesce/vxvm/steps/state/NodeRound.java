@@ -65,7 +65,7 @@ public record NodeRound(
     }
 
     public Reading<Member> readMember() {
-        return Reading.readable(() -> new MemberProbe(runner()).read(node));
+        return members().probe(node);
     }
 
     public Reading<Membership> readMembership() {

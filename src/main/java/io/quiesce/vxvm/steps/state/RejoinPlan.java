@@ -1,14 +1,22 @@
 package io.quiesce.vxvm.steps.state;
 
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.Canonical;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.StackPlan;
 import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.plan.ApprovedPlan;
+import io.quiesce.steps.support.StepFailureReason;
 import io.quiesce.vxvm.cluster.Actor;
+import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.PrimaryMove;
 import io.quiesce.vxvm.vcs.GroupMove;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +47,43 @@ public record RejoinPlan(
     public RejoinPlan {
         members = List.copyOf(members);
         back = List.copyOf(back);
+    }
+
+    /** Returns the approved plan of a rejoin, or the one that follows from the approved plan of a reboot. */
+    public static RejoinPlan approved(StepContext context) {
+        if (Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
+            return context.approvedPlan(SurveyedRejoin.class).plan();
+        }
+        SurveyedLeave leave = context.approvedPlan(SurveyedLeave.class);
+        if (!leave.reboots()) {
+            throw ApprovedPlan.refusal(StepFailureReason.NOT_IN_PLAN, "The approved plan has no rejoin.");
+        }
+        return afterReboot(leave.plan());
+    }
+
+    /** Returns the plan that undoes this leave, once the node has left cleanly. */
+    static RejoinPlan afterReboot(LeavePlan leave) {
+        LeaveRecord taken = new LeaveRecord(
+                leave.node(),
+                leave.moves().stream()
+                        .map(move -> move.mounts() ? move.withoutSwitch() : move)
+                        .toList(),
+                leave.applications(),
+                leave.mounts(),
+                leave.primaries().stream().map(PrimaryMove::point).toList(),
+                LeaveProgress.OUT,
+                Map.of());
+        return new RejoinPlan(
+                leave.cluster(),
+                leave.node(),
+                leave.host(),
+                leave.actor(),
+                leave.cvmGroup(),
+                leave.survivors(),
+                Membership.USER_INITIATED_STOP,
+                "",
+                "",
+                undoing(taken));
     }
 
     public Target target() {

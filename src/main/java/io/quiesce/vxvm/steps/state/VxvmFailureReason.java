@@ -16,6 +16,10 @@ public enum VxvmFailureReason implements FailureReason {
     MEMBER_AGAIN,
     /** The node is to be shut down, but this run has not taken it out of its cluster. */
     STILL_MEMBER,
+    /** The node is to be patched or rebooted while GAB ports of CFS, VCS or CVM are open. */
+    GAB_PORTS_OPEN,
+    /** VCS is to be stopped on a node where it still has service groups. */
+    GROUPS_NOT_OFFLINE,
     /** A recovery or a reconfiguration keeps the node from joining. */
     RECOVERY_IN_PROGRESS,
     /** The members refuse the node because of a recovery that does not run. */

@@ -60,9 +60,10 @@ class MasterHandoverTest {
                 Finding.needsConsent("vx3", LeaveCode.PROTOCOL_TOO_OLD, 90, 100).ofKind(LeaveFindings.LEAVES_AS_MASTER);
 
         assertThat(MasterHandover.asApproved(
-                        new SurveyedLeave(Leaving.plan(), List.of(consent)), master, Optional.empty()))
+                        new SurveyedLeave(Leaving.plan(), List.of(consent), false), master, Optional.empty()))
                 .isEqualTo(new NothingToHandOver());
-        assertThat(MasterHandover.asApproved(new SurveyedLeave(Leaving.plan(), List.of()), master, Optional.empty()))
+        assertThat(MasterHandover.asApproved(
+                        new SurveyedLeave(Leaving.plan(), List.of(), false), master, Optional.empty()))
                 .isEqualTo(new NoSuccessor());
     }
 }

@@ -77,7 +77,8 @@ class LeaveWordingTest {
     }
 
     private static PlanView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
-        return LeaveWording.view(lease("vxvm-clean-leave"), new SurveyedLeave(plan, List.of(findings)), openness);
+        return LeaveWording.view(
+                lease("vxvm-clean-leave"), new SurveyedLeave(plan, List.of(findings), false), openness);
     }
 
     private static PlanView rejoin(RejoinPlan plan) {

@@ -1,0 +1,33 @@
+package io.quiesce.vxvm.plan;
+
+import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.vcs.VcsCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Turns the findings of a leave into those of a reboot, which stops VCS and closes the GAB ports itself. Pure. */
+public final class RebootFindings {
+
+    private static final Set<String> ONLY_OF_A_LEAVE = Set.of(
+            LeaveCode.GAB_PORTS_STAY_OPEN.id(),
+            VcsCode.ENGINE_SHUTDOWN_PROMPTS.id(),
+            VcsCode.ENGINE_SHUTDOWN_REFUSES.id());
+
+    private RebootFindings() {}
+
+    /** All findings, the gravest first. */
+    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+        Optional<Finding> engine = survey.leaving()
+                .asOptional()
+                .flatMap(Member::vcs)
+                .filter(vcs -> !vcs.allowsLocalStop())
+                .map(vcs -> Finding.blocks(cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown()));
+        Stream<Finding> ofLeave = LeaveFindings.of(cluster, survey, plan).stream()
+                .filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
+        return Stream.concat(engine.stream(), ofLeave).sorted().toList();
+    }
+}

@@ -1,0 +1,82 @@
+package io.quiesce.vxvm.steps.reboot;
+
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GROUPS_NOT_OFFLINE;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
+import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
+
+import io.quiesce.command.Reading;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.vxvm.cluster.BeforeReboot;
+import io.quiesce.vxvm.cluster.GabClients;
+import io.quiesce.vxvm.cluster.Member;
+import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.steps.state.LeaveSteps;
+import io.quiesce.vxvm.steps.state.NodeRound;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.vxvm.vcs.VcsCode;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Close GAB ports",
+        keywords = {"hastop", "cfsdeinit", "fencing", "reboot"},
+        text = "Stops VCS and then CFS on a node that has left cleanly. It waits until the GAB ports f, h, u, v "
+                + "and w are closed, because I/O fencing may panic another node if one is open at the reboot.",
+        destructive = true,
+        plan = true,
+        needs = {"surveyBeforeReboot", "verifyLeave"},
+        // the pre-flight checks saw a member; from here on, only a join allows the mounts
+        undoes = "surveyBeforeReboot",
+        owes = "mountFileSystems")
+@Component
+final class CloseGabPorts implements Step {
+
+    private final LeaveSteps steps;
+
+    CloseGabPorts(LeaveSteps steps) {
+        this.steps = steps;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
+        NodeRound round = steps.round(this, context, plan.target());
+        Reading<Member> reading = round.readMember();
+        return reading instanceof Reading.NotRead<Member> silent
+                ? round.unanswered(silent)
+                : act(round, reading.orElseThrow());
+    }
+
+    private static Outcome act(NodeRound round, Member node) {
+        GabClosing next = GabClosing.next(node);
+        GabClients clients = new GabClients(round.runner());
+        String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", BeforeReboot.openPorts(node)));
+        if (next instanceof GabClosing.Closed) {
+            round.note(node.node() + ": GAB ports f, h, u, v and w are closed");
+            return Outcome.done();
+        }
+        if (next instanceof GabClosing.StopVcs) {
+            return round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen);
+        }
+        if (next instanceof GabClosing.StopCfs) {
+            return round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen);
+        }
+        if (next instanceof GabClosing.GroupsNotOffline online) {
+            return round.failed(
+                    GROUPS_NOT_OFFLINE,
+                    "VCS was not stopped, because these service groups are not offline on the node: %s."
+                            .formatted(String.join(", ", online.groups())));
+        }
+        if (next instanceof GabClosing.StopNotAllowed refusal) {
+            return round.failed(REQUEST_REFUSED, VcsCode.ENGINE_MAY_NOT_STOP.text(refusal.engineShutdown()));
+        }
+        return next instanceof GabClosing.NotOut
+                ? round.failed(
+                        MEMBER_AGAIN,
+                        "The node had left, and is now %s."
+                                .formatted(node.membership().stateText()))
+                : round.againOrFailed(stillOpen);
+    }
+}

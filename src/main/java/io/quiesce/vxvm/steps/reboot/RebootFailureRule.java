@@ -1,0 +1,59 @@
+package io.quiesce.vxvm.steps.reboot;
+
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.decisions.Decision;
+import io.quiesce.transcript.decisions.DecisionScope;
+import io.quiesce.vxvm.steps.leave.LeaveFailureRule;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import java.util.List;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/**
+ * Applies {@link LeaveFailureRule} to the leave of a reboot; once the node is out, people may abandon the run. Refuses
+ * to skip a reboot that was requested, because the node would rejoin and might then go down as a member.
+ */
+@Component
+final class RebootFailureRule implements DecisionRule {
+
+    private static final Set<String> OF_LEAVE = Set.of("leaveCluster", "verifyLeave");
+
+    private final LeaveFailureRule leave;
+    private final NodeReboots reboots;
+
+    RebootFailureRule(LeaveFailureRule leave, NodeReboots reboots) {
+        this.leave = leave;
+        this.reboots = reboots;
+    }
+
+    @Override
+    public String task() {
+        return leave.task();
+    }
+
+    @Override
+    public String runbooks() {
+        return SurveyedLeave.REBOOT;
+    }
+
+    @Override
+    public void check(String runId, String choice, DecisionScope scope) {
+        if (OF_LEAVE.contains(scope.step())) {
+            leave.check(runId, choice, scope);
+        } else if (choice.equals(Decision.SKIP)
+                && scope.step().equals(SharedSteps.REBOOT_HOSTS)
+                && isRequested(runId)) {
+            throw new DecisionRefused("The node was asked to reboot and may still go down, so it must not rejoin yet."
+                    + " Try again, or abandon the run and bring the node back once you have checked it.");
+        }
+    }
+
+    private boolean isRequested(String runId) {
+        return reboots.of(List.of(runId)).stream()
+                .anyMatch(reboot -> reboot.state() != NodeReboot.State.PLANNED && !reboot.isOver());
+    }
+}

@@ -1,0 +1,39 @@
+package io.quiesce.vxvm.steps.reboot;
+
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.steps.plan.PlanSurvey;
+import io.quiesce.vxvm.steps.leave.LeavePlanner;
+import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Run pre-flight checks for reboot of member",
+        keywords = {"survey", "plan"},
+        text = "Checks the node that is to reboot and every member without changing anything, and "
+                + "makes the plan for its leave, its reboot and its rejoin.",
+        sets = {
+            @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
+            @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
+        },
+        raisesStepFailed = false)
+@Component
+final class SurveyBeforeReboot implements PlanSurvey {
+
+    private final LeavePlanner planner;
+
+    SurveyBeforeReboot(LeavePlanner planner) {
+        this.planner = planner;
+    }
+
+    @Override
+    public Class<SurveyedLeave> plan() {
+        return SurveyedLeave.class;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        return planner.run(context, this, true);
+    }
+}
