@@ -115,6 +115,7 @@ class HarmfulEditsTest {
                     "RunSeries refuses a plan that is not approved"),
             entry("a step taken out: roll-nodes, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: vxvm-clean-leave, renewOldPlan", LOOKS_AFRESH),
+            entry("a boundary event taken off: vxvm-rolling-reboot, boundaryEvent", ONLY_TOLD),
             entry("a phase taken out: vxvm-reboot-node, close-gab-ports", "RebootVeto: no reboot with open ports"),
             entry("a phase taken out: vxvm-reboot-node, reboot-nodes", LESS_IS_DONE),
             entry(

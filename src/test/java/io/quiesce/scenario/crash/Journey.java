@@ -255,6 +255,15 @@ public record Journey(
             "End_NodeIsBack",
             NOTHING);
 
+    private static final Journey REBOOT = new Journey(
+            "patch and reboot",
+            "vxvm-reboot-node",
+            VCS,
+            Map.of("node", "vx-3", "patch", true),
+            LEAVING,
+            "End_NodeIsBack",
+            NOTHING);
+
     private static final Journey LEAVE_OF_THE_MASTER = new Journey(
             "leave of the master",
             "vxvm-clean-leave",
@@ -363,6 +372,7 @@ public record Journey(
                             LEAVE,
                             ABORTED_REJOIN,
                             REJOIN,
+                            REBOOT,
                             LEAVE_OF_THE_MASTER,
                             ABORTED_ASSESSMENT,
                             ASSESSMENT)),

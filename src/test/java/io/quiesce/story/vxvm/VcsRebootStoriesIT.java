@@ -7,6 +7,8 @@ import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
+import io.quiesce.transcript.Cautions;
+import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.steps.state.VxvmFailureReason;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Nodes under VCS are rebooted, alone and in a series. The master vb-1 comes first in the inventory. */
 @Tag("matrix")
@@ -24,6 +27,9 @@ class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
     private static final String SERIES = "vxvm-rolling-reboot";
     private static final String BACK = "End_NodeIsBack";
     private static final String ABANDONED = "End_RebootAbandoned";
+
+    @Autowired
+    private Cautions cautions;
 
     VcsRebootStoriesIT() {
         super(ScriptedVcs::new);
@@ -162,6 +168,22 @@ class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
 
         start("vxvm-rejoin", Map.of("node", "vb-2")).approve().endsAt(BACK);
         assertRestored();
+    }
+
+    @Test
+    void aPortThatStaysOpenIsAWarningUntilItCloses() {
+        hosts.fault("vb-2", Fault.GAB_PORTS_OPEN);
+        hosts.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
+        StoryRun run = reboot().approve();
+
+        StoryRun.Question question = run.failsAt("Task_CloseGabPorts");
+        assertThat(cautions.runsWithOpen("vx", BeforeReboot.TOPIC)).contains(run.id());
+
+        hosts.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
+        question.answer("retry");
+        run.until("the reboot", () -> !hosts.changes("reboot").isEmpty());
+        assertThat(cautions.runsWithOpen("vx", BeforeReboot.TOPIC)).isEmpty();
+        run.endsAt(BACK);
     }
 
     @Test

@@ -9,6 +9,8 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.Caution;
+import io.quiesce.transcript.Cautions;
 import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.vxvm.cluster.GabClients;
 import io.quiesce.vxvm.cluster.Member;
@@ -34,9 +36,11 @@ import org.springframework.stereotype.Component;
 final class CloseGabPorts implements Step {
 
     private final LeaveSteps steps;
+    private final Cautions cautions;
 
-    CloseGabPorts(LeaveSteps steps) {
+    CloseGabPorts(LeaveSteps steps, Cautions cautions) {
         this.steps = steps;
+        this.cautions = cautions;
     }
 
     @Override
@@ -44,9 +48,20 @@ final class CloseGabPorts implements Step {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, context, plan.target());
         Reading<Member> reading = round.readMember();
-        return reading instanceof Reading.NotRead<Member> silent
-                ? round.unanswered(silent)
-                : act(round, reading.orElseThrow());
+        if (reading instanceof Reading.NotRead<Member> silent) {
+            return round.unanswered(silent);
+        }
+        Member node = reading.orElseThrow();
+        Outcome outcome = act(round, node);
+        if (outcome instanceof Outcome.Failed) {
+            // people may abandon the run here and reboot the node by hand
+            BeforeReboot.warning(node)
+                    .map(text -> Caution.warning(plan.cluster(), plan.node(), BeforeReboot.TOPIC, text))
+                    .ifPresent(warning -> cautions.keep(context.runId(), warning));
+        } else if (BeforeReboot.openPorts(node).isEmpty()) {
+            cautions.clear(plan.cluster(), plan.node(), BeforeReboot.TOPIC, context.now());
+        }
+        return outcome;
     }
 
     private static Outcome act(NodeRound round, Member node) {
