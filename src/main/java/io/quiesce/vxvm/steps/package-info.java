@@ -22,7 +22,7 @@
  * <tr><td>{@code join-cluster}</td><td>{@code WaitForRecovery}, {@code JoinCluster}</td></tr>
  * <tr><td>{@code put-groups-back}</td>
  *     <td>{@code MountFileSystems}, {@code BringGroupsBack}, {@code MovePrimariesBack}</td></tr>
- * <tr><td>{@code vxvm-reboot-node}</td><td>{@code SurveyBeforeReboot}; then the phases of the leave and the rejoin</td></tr>
+ * <tr><td>{@code vxvm-reboot-node}</td><td>{@code SurveyMemberForReboot}; then the phases of the leave and the rejoin</td></tr>
  * <tr><td>{@code close-gab-ports}</td><td>{@code CloseGabPorts}</td></tr>
  * <tr><td>{@code vxvm-assess-recovery}</td><td>{@code AssessRecovery}</td></tr>
  * </tbody>

@@ -70,6 +70,10 @@ public final class Shipped {
             if (id.matches("(ceph|hosts)-.*")) {
                 return ofAnyStack;
             }
+            if (id.equals("vxvm-rolling-reboot")) {
+                return new RunbookStartVariables(
+                        Set.of("cluster", "reason"), Set.of("planOnly", "drainLimit", "serviceGroups"));
+            }
             return forOneNode.contains(id) ? ofNode : ofCluster;
         }));
     }

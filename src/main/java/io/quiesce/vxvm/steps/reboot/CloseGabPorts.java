@@ -28,9 +28,9 @@ import org.springframework.stereotype.Component;
                 + "and w are closed, because I/O fencing may panic another node if one is open at the reboot.",
         destructive = true,
         plan = true,
-        needs = {"surveyBeforeReboot", "verifyLeave"},
+        needs = {"surveyMemberForReboot", "verifyLeave"},
         // the pre-flight checks saw a member; from here on, only a join allows the mounts
-        undoes = "surveyBeforeReboot",
+        undoes = "surveyMemberForReboot",
         owes = "mountFileSystems")
 @Component
 final class CloseGabPorts implements Step {

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
                 + "hand. It leaves alone what is there already.",
         destructive = true,
         plan = true,
-        needs = "joinCluster or surveyMember or surveyBeforeReboot",
+        needs = "joinCluster or surveyMember or surveyMemberForReboot",
         owes = "bringGroupsBack")
 @Component
 final class MountFileSystems implements Step {

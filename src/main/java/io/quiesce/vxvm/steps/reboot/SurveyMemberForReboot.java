@@ -19,11 +19,11 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeReboot implements PlanSurvey {
+final class SurveyMemberForReboot implements PlanSurvey {
 
     private final LeavePlanner planner;
 
-    SurveyBeforeReboot(LeavePlanner planner) {
+    SurveyMemberForReboot(LeavePlanner planner) {
         this.planner = planner;
     }
 
