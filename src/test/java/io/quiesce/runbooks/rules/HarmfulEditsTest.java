@@ -104,6 +104,7 @@ class HarmfulEditsTest {
             entry("a step taken out: open-vstorage-stop-server, renewOldPlan", LOOKS_AFRESH),
             entry("a boundary event taken off: hosts-rolling-reboot, boundaryEvent", ONLY_TOLD),
             entry("a boundary event taken off: ceph-rolling-reboot, boundaryEvent", ONLY_TOLD),
+            entry("a boundary event taken off: open-vstorage-rolling-reboot, boundaryEvent", ONLY_TOLD),
             entry("an end that escalates no more: roll-nodes, endEvent", ONLY_TOLD),
             entry("a choice that leads where another one leads: roll-nodes, planDecision == 'approve'", LESS_IS_DONE),
             entry("a condition inverted: roll-nodes, seriesPaused", LESS_IS_DONE),

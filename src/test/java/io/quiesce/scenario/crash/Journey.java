@@ -123,6 +123,18 @@ public record Journey(
             "End_StopWasAborted",
             NOTHING);
 
+    private static final Journey ABANDONED_REBOOT = reboot("abandoned in the flush", "abandon", "End_RebootAbandoned");
+    private static final Journey ABORTED_REBOOT = reboot("aborted in the flush", ABORT, "End_RebootAborted");
+
+    private static final Journey REBOOT = new Journey(
+            "patch and reboot one node",
+            "open-vstorage-reboot-node",
+            UPSTART,
+            Map.of("node", "ovs-m2", "patch", true),
+            APPROVED,
+            "End_NodeIsBack",
+            hosts -> hosts.mend("ovs-m2", "frozen-flush"));
+
     private static final Journey ACCEPTED_CHECK = new Journey(
             "health check, a broker restarted, a service that does not start accepted",
             "open-vstorage-health-check",
@@ -131,7 +143,6 @@ public record Journey(
             Map.of("Task_ResolveServices", one("accept")),
             "End_ServicesAndVPoolsHaveOpenIssues",
             hosts -> {
-                hosts.mend("ovs-m2", "frozen-flush");
                 hosts.fault("ovs-m3", "partition", Map.of());
                 hosts.fault("ovs-e1", "service-will-not-start", Map.of("service", "ovs-workers"));
             });
@@ -355,6 +366,9 @@ public record Journey(
                             ABORTED_SHUTDOWN,
                             ABANDONED_STOP,
                             ABORTED_STOP,
+                            ABANDONED_REBOOT,
+                            ABORTED_REBOOT,
+                            REBOOT,
                             ACCEPTED_CHECK,
                             ABORTED_CHECK)),
             new Route(
@@ -401,6 +415,17 @@ public record Journey(
                     approvalAnd("Task_DecideLongVmDrain", one("abandon")),
                     "End_ServerWasKeptOnline",
                     hosts -> hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of()))));
+
+    private static Journey reboot(String how, String decision, String end) {
+        return new Journey(
+                "reboot one node, " + how,
+                "open-vstorage-reboot-node",
+                UPSTART,
+                Map.of("drainLimit", "PT4S", "node", "ovs-m2"),
+                approvalAnd("Task_DecideLongFlush", one(decision)),
+                end,
+                NOTHING);
+    }
 
     static Answer answer(String decision) {
         return answer(decision, NOTHING);

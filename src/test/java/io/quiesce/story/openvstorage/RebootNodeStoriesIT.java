@@ -107,6 +107,34 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.runs("db01")).isTrue();
     }
 
+    @Test
+    void aNodeWhoseGuestsWereSkippedIsNotRebooted() {
+        StoryRun run = reboot("ovs-e1");
+        run.asks("Task_ApprovePlan");
+        hosts.fault("ovs-e1", Fault.LIBVIRT_DOWN);
+
+        run.approve().asks("Task_ResolveFailure").answer("skip");
+        hosts.fix("ovs-e1", Fault.LIBVIRT_DOWN);
+        run.failsAt(REBOOT, "ovs-e1").because(GUESTS_MAY_RUN).answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes("reboot")).isEmpty();
+        assertThat(hosts.runs("web01")).isTrue();
+    }
+
+    @Test
+    void aNodeWhoseFlushWasSkippedIsNotRebooted() {
+        StoryRun run = reboot("ovs-e2");
+        run.asks("Task_ApprovePlan");
+        hosts.loseCommands("ovs-e2", "python");
+
+        run.approve().failsAt("Task_BeginFlush", "ovs-e2").answer("skip");
+        hosts.fixConnection("ovs-e2");
+
+        run.failsAt(REBOOT, "ovs-e2").because(FLUSH_UNFINISHED);
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
     private StoryRun.Question failureOfEditedCopy(EditedRunbook runbook, String node) throws IOException {
         return start(runbook.deploy(engine()), Map.of("node", "ovs-e1"))
                 .approve()

@@ -1,6 +1,7 @@
 package io.quiesce.openvstorage.steps.shutdown;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
@@ -11,10 +12,12 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.RebootFindings;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.steps.vms.GuestsOfPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
 import java.time.Instant;
@@ -39,12 +42,22 @@ public final class RebootGate {
     private final EnvironmentProbe probe;
     private final PowerOffGate powerOff;
     private final Transcript transcript;
+    private final Decisions decisions;
+    private final ShutdownRecords records;
 
-    RebootGate(AnyPlan plans, EnvironmentProbe probe, PowerOffGate powerOff, Transcript transcript) {
+    RebootGate(
+            AnyPlan plans,
+            EnvironmentProbe probe,
+            PowerOffGate powerOff,
+            Transcript transcript,
+            Decisions decisions,
+            ShutdownRecords records) {
         this.plans = plans;
         this.probe = probe;
         this.powerOff = powerOff;
         this.transcript = transcript;
+        this.decisions = decisions;
+        this.records = records;
     }
 
     /** Returns empty if the nodes may go, or belong to another stack. */
@@ -55,7 +68,9 @@ public final class RebootGate {
         List<String> nodes = going.stream().map(Target::node).toList();
         if (plans.of(context.runId()) instanceof SurveyedShutdown surveyed
                 && nodes.equals(List.of(surveyed.plan().server()))) {
-            return owed(context, surveyed.plan()).map(failure -> failure.skippedBy(SKIPPING));
+            return skippedDrain(context.runId(), nodes.get(0))
+                    .or(() -> owed(context, surveyed.plan()))
+                    .map(failure -> failure.onNodes(nodes).skippedBy(SKIPPING));
         }
         String text = "Only the one node of the plan is flushed, and known to be spare. Reboot each node by a run of "
                 + SurveyedShutdown.REBOOT + ".";
@@ -72,8 +87,18 @@ public final class RebootGate {
                 .or(() -> earlyFlush(context.runId()))
                 .or(() -> obstacles.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(Failure.of(NODE_NEEDED, STEP, Finding.sentences(obstacles, NAMED))))
-                .map(failure -> failure.onNodes(List.of(node.node())));
+                        : Optional.of(Failure.of(NODE_NEEDED, STEP, Finding.sentences(obstacles, NAMED))));
+    }
+
+    /** A shutdown may be urgent, so it goes on when a person skips a whole node. A reboot can wait. */
+    private Optional<Failure> skippedDrain(String runId, String node) {
+        String text = "%s was skipped when its %s. Skip this step too, and start a new run for the node.";
+        if (decisions.skipped(runId, GuestsOfPlan.STEPS).contains(node)) {
+            return Optional.of(Failure.of(GUESTS_MAY_RUN, STEP, text.formatted(node, "guests were to stop")));
+        }
+        return records.of(runId).leftOut().contains(node)
+                ? Optional.of(Failure.of(FLUSH_UNFINISHED, STEP, text.formatted(node, "volumes were to be flushed")))
+                : Optional.empty();
     }
 
     /** The deployment rules order the steps before a power-off, but know nothing of a stack at the shared reboot. */
