@@ -126,7 +126,7 @@ public record Journey(
     private static final Journey ABANDONED_REBOOT = reboot("abandoned in the flush", "abandon", "End_RebootAbandoned");
     private static final Journey ABORTED_REBOOT = reboot("aborted in the flush", ABORT, "End_RebootAborted");
 
-    private static final Journey REBOOT = new Journey(
+    private static final Journey PATCH_AND_REBOOT = new Journey(
             "patch and reboot one node",
             "open-vstorage-reboot-node",
             UPSTART,
@@ -368,7 +368,7 @@ public record Journey(
                             ABORTED_STOP,
                             ABANDONED_REBOOT,
                             ABORTED_REBOOT,
-                            REBOOT,
+                            PATCH_AND_REBOOT,
                             ACCEPTED_CHECK,
                             ABORTED_CHECK)),
             new Route(

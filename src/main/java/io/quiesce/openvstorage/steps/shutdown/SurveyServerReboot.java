@@ -20,7 +20,7 @@ import java.util.Map;
 import org.springframework.stereotype.Component;
 
 @Described(
-        name = "Run pre-flight checks for reboot",
+        name = "Run pre-flight checks for server reboot",
         keywords = {"survey", "plan"},
         text = "Checks every node without changing anything, and makes the plan for rebooting one. A finding "
                 + "blocks the plan if the cluster cannot spare that node.",
@@ -30,14 +30,14 @@ import org.springframework.stereotype.Component;
         },
         raisesStepFailed = false)
 @Component
-final class SurveyBeforeReboot implements PlanSurvey {
+final class SurveyServerReboot implements PlanSurvey {
 
     private final EnvironmentProbe probe;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
     private final LastShutdown lastShutdown;
 
-    SurveyBeforeReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, LastShutdown lastShutdown) {
+    SurveyServerReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, LastShutdown lastShutdown) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
