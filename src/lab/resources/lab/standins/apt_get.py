@@ -29,6 +29,8 @@ def main(program, arguments):
 def upgrade():
     if os.path.exists(NEXT_RELEASE):
         print("0 upgraded, 0 newly installed, 0 to remove and 0 not upgraded.")
+        # changes nothing, but a test must be able to see a patch that ran twice
+        node_state.effect("upgrade repeated", node_state.NODE)
         return
     print("1 upgraded, 1 newly installed, 0 to remove and 0 not upgraded.", flush=True)
     time.sleep(node_state.imposed(UPGRADE_SECONDS))

@@ -13,6 +13,7 @@ import io.quiesce.plan.Surveyed;
 import io.quiesce.steps.plan.PlanSurvey;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
@@ -28,6 +29,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /** Wraps every step, every delegate and the {@code wire} bean, and tells {@link Reaper} where each run is. */
 @AutoConfiguration
 public class CrashHook {
+
+    private static final String NONE = "none";
 
     @Bean
     static BeanPostProcessor watched(ObjectProvider<DataSource> database) {
@@ -74,11 +77,25 @@ public class CrashHook {
                 .params(values)
                 .query(String.class)
                 .optional()
-                .orElse("none");
+                .orElse(NONE);
     }
 
     private static String runbook(ObjectProvider<DataSource> database, String runId) {
         return text(database, "select PROC_DEF_KEY_ from ACT_HI_PROCINST where ID_ = ?", runId);
+    }
+
+    /**
+     * The children of a series share their runbook, so their steps are named by the turn and by the call of the phase:
+     * {@code run.db-1/Call_Reboot/Task_RebootHosts}. A child that is just being started has no id in its row yet.
+     */
+    private static Optional<String> nameInChild(
+            ObjectProvider<DataSource> database, String runId, String instanceId, String step) {
+        String turn = text(database, "select turn from child_run where child_id = ? or child_id is null", runId);
+        if (turn.equals(NONE)) {
+            return Optional.empty();
+        }
+        String call = text(database, "select ACT_ID_ from ACT_HI_ACTINST where CALL_PROC_INST_ID_ = ?", instanceId);
+        return Optional.of("%s/%s/%s".formatted(turn.replaceFirst("/.*/", "."), call, step));
     }
 
     /** Stops the engine from freeing jobs and work that it or a dead engine held, to prove that tests notice. */
@@ -110,7 +127,9 @@ public class CrashHook {
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
                     context.runId(),
                     context.step());
-            String name = runbook(database, context.runId()) + "/" + process + "/" + context.step();
+            String instance = text(database, "select instance_id from work where id = ?", context.workId());
+            String name = nameInChild(database, context.runId(), instance, context.step())
+                    .orElseGet(() -> runbook(database, context.runId()) + "/" + process + "/" + context.step());
             reaper.begins(run, name);
             Outcome outcome = step.run(context);
             // a step that will be polled again has not ended
@@ -156,7 +175,8 @@ public class CrashHook {
             // the row of a run that is just being started is not there yet
             String runbook = root.equals(entity.getProcessInstanceId()) ? process : runbook(database, root);
             String run = runKey(root);
-            String name = runbook + "/" + process + "/" + entity.getActivityId();
+            String name = nameInChild(database, root, entity.getProcessInstanceId(), entity.getActivityId())
+                    .orElse(runbook + "/" + process + "/" + entity.getActivityId());
             reaper.begins(run, name);
             delegate.execute(execution);
             reaper.inTheMiddle(name);

@@ -54,7 +54,6 @@ final class Reaper {
     private final long pauseMillis;
     private final long gatherMillis;
     private final @Nullable Path permit;
-    private final Set<String> spared;
     private final Set<String> acting;
     private final Set<String> only;
 
@@ -80,7 +79,7 @@ final class Reaper {
      * milliseconds from the moment to the kill. With {@code RANDOM} it counts from the process start or the first step,
      * as {@code crash.from} says. {@code crash.gather} is the milliseconds to wait for other runs. {@code crash.permit}
      * is a file that a kill requires and consumes. {@code crash.acting} and {@code crash.only} are comma-separated
-     * steps, by full name or last part.
+     * steps, by full name, last part, or first part with its slash.
      */
     static Reaper fromProperties() {
         Reaper reaper = new Reaper();
@@ -107,12 +106,12 @@ final class Reaper {
         this.gatherMillis = Long.getLong("crash.gather", 0);
         String file = System.getProperty("crash.permit", "");
         this.permit = file.isEmpty() ? null : Path.of(file);
-        this.spared = killedBefore(events);
         this.acting = names("crash.acting");
         this.only = names("crash.only");
     }
 
-    private static Set<String> killedBefore(Path events) {
+    /** Read anew each time, because another engine may have been killed meanwhile. */
+    private Set<String> killedBefore() {
         Set<String> killed = new HashSet<>();
         if (Files.exists(events)) {
             try (Stream<String> lines = Files.lines(events)) {
@@ -133,12 +132,13 @@ final class Reaper {
         return names;
     }
 
-    /** Whether a step is among these, by its whole name or by the last part of it. */
     private static boolean isNamed(Set<String> names, String step) {
-        return names.contains(step) || names.contains(step.substring(step.lastIndexOf('/') + 1));
+        return names.contains(step)
+                || names.contains(step.substring(step.lastIndexOf('/') + 1))
+                || names.contains(step.substring(0, step.indexOf('/') + 1));
     }
 
-    /** A run is at a step, named {@code RUNBOOK/PROCESS/STEP}. */
+    /** A run is at a step, named {@code RUNBOOK/PROCESS/STEP}, or {@code TURN/CALL/STEP} in a child run. */
     void begins(String run, String step) {
         synchronized (this) {
             RunPosition position = runs.get(run);
@@ -212,19 +212,37 @@ final class Reaper {
 
     /** If the engine is to be killed at this step, blocks until the kill or shortly before it. */
     private void reached(String step) {
-        synchronized (this) {
-            if (striking || !only.isEmpty() && !isNamed(only, step) || spared.contains(step)) {
+        while (isDue(step)) {
+            if (gather(step)) {
+                awaitRelease();
                 return;
             }
-            if (gathered.isEmpty()) {
-                if (!permitted()) {
-                    return;
-                }
-                daemon(this::strike);
-            }
-            spared.add(step);
-            gathered.add(step);
+            pause(WHILE_THE_HOST_WORKS);
         }
+    }
+
+    private synchronized boolean isDue(String step) {
+        return !striking
+                && (only.isEmpty() || isNamed(only, step))
+                && !gathered.contains(step)
+                && !killedBefore().contains(step);
+    }
+
+    /** Returns false while there is no permit. The step then waits, or it would pass while another engine starts. */
+    private synchronized boolean gather(String step) {
+        if (!isDue(step)) {
+            return false;
+        }
+        if (gathered.isEmpty()) {
+            if (!permitted()) {
+                return false;
+            }
+            daemon(this::strike);
+        }
+        return gathered.add(step);
+    }
+
+    private void awaitRelease() {
         try {
             release.await();
         } catch (InterruptedException e) {

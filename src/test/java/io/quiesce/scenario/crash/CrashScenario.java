@@ -165,7 +165,8 @@ public final class CrashScenario implements AutoCloseable {
                     engine.awaitPort();
                 }
             });
-            permitNanos = System.nanoTime() + random.nextInt(PERMIT_WITHIN_MILLIS) * 1_000_000L;
+            int delayMillis = plan.moment().equals("RANDOM") ? random.nextInt(PERMIT_WITHIN_MILLIS) : 0;
+            permitNanos = System.nanoTime() + delayMillis * 1_000_000L;
         }
     }
 
@@ -327,6 +328,14 @@ public final class CrashScenario implements AutoCloseable {
         }
 
         private void decide(int port, Desk admin, Journey journey, String run) {
+            for (JsonNode task : bodyOf(
+                    admin.get("/engine-rest/task?processInstanceBusinessKeyLike=" + journey.businessKey() + "/%25"))) {
+                faults.add("%s: a child run asks %s %s"
+                        .formatted(
+                                journey.name(),
+                                task.path("taskDefinitionKey").asText(),
+                                failure(admin, task.path("id").asText())));
+            }
             for (JsonNode task :
                     bodyOf(admin.get("/engine-rest/task?processInstanceBusinessKey=" + journey.businessKey()))) {
                 String id = task.path("id").asText();
@@ -431,6 +440,11 @@ public final class CrashScenario implements AutoCloseable {
 
     private JdbcClient client() {
         return JdbcClient.create(dataSource());
+    }
+
+    /** The lab's view of the hosts of the first route. */
+    LabHosts hosts() {
+        return travellers.get(0).hosts;
     }
 
     /** Opens the database. Use it only while no engine runs. */

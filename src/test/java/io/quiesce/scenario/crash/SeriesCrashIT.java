@@ -13,26 +13,33 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** Engines are killed during a rolling reboot. Each host still reboots exactly once, and never two at a time. */
+/**
+ * Engines are killed during a rolling reboot. Each host is still patched and rebooted exactly once, and never two at a
+ * time. Each kill costs the start of an engine, so the steps that both hosts have are killed for the first one only.
+ */
 @Tag("matrix")
 @Tag("crash")
 class SeriesCrashIT {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";
 
-    /** The last one ends the run of a host, so its kill falls between two hosts. */
-    private static final Set<String> STEPS =
-            Set.of("Task_PlanSeries", "Task_RunSeries", "Task_RebootHosts", "Task_CheckForSkips");
+    private static final String IN_THE_REBOOT = "run.db-1/Call_Reboot/Task_RebootHosts";
+
+    /** The run of db-1 has ended, and the start of the next one is not committed. */
+    private static final String BETWEEN_THE_HOSTS = "run.db-2/none/Task_TakeLease";
+
+    private static final Set<String> EACH_STEP = Set.of(RUNBOOK + "/", "plan.db-1/", "run.db-1/", BETWEEN_THE_HOSTS);
+
+    private static final Set<String> CHANGING =
+            Set.of("Task_HaltApplications", "Task_PatchHosts", "Task_RebootHosts", "Task_StartApplications");
 
     private static final Journey SERIES = new Journey(
             RUNBOOK,
             RUNBOOK,
             "hosts-lab",
-            Map.of(),
+            Map.of("patch", true),
             Map.of("Task_ApprovePlan", Journey.one("approve")),
             "End_NodesAreRebooted",
             Journey.NOTHING);
@@ -41,43 +48,49 @@ class SeriesCrashIT {
     Path directory;
 
     @Test
-    void oneEngineIsKilledAfterEachStep() {
-        assertThat(survive(new Plan("AFTER", 0, Set.of(), STEPS, false, 0, Store.H2, 0))
-                        .killed())
-                .hasSameSizeAs(STEPS);
+    void theOnlyEngineIsKilledInEachStepWhenAHostHasAnswered() {
+        assertKilledInEachStep(survive("ANSWERED", Store.H2));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"BEFORE", "AFTER"})
-    void twoEnginesAreKilledAtEveryStep(String moment) {
-        assertThat(survive(new Plan(moment, 0, Set.of(), Set.of(), false, 0, Store.TWO_ENGINES, 0))
-                        .deaths())
-                .isPositive();
+    @Test
+    void oneOfTwoEnginesIsKilledInEachStepWhileAHostWorks() {
+        assertKilledInEachStep(survive("SENT", Store.TWO_ENGINES));
     }
 
-    private Result survive(Plan plan) {
+    private static void assertKilledInEachStep(Result result) {
+        assertThat(result.killed()).contains(IN_THE_REBOOT, BETWEEN_THE_HOSTS);
+        assertThat(result.visited().keySet())
+                .filteredOn(step -> !step.contains(".db-2/"))
+                .hasSizeGreaterThan(15)
+                .isSubsetOf(result.killed());
+    }
+
+    private Result survive(String moment, Store store) {
         Route route = new Route(SERIES.cluster(), List.of(SERIES));
+        Plan plan = new Plan(moment, 0, CHANGING, EACH_STEP, false, 0, store, 0);
         try (CrashScenario scenario = new CrashScenario(directory, List.of(route), plan)) {
             Result result = scenario.go();
+            System.out.println(result);
 
-            assertThat(result.faults()).isEmpty();
-            assertThat(result.effects())
-                    .containsEntry("db-1: reboot requested db-1", 1L)
-                    .containsEntry("db-2: reboot requested db-2", 1L);
-            JdbcClient jdbc = JdbcClient.create(scenario.dataSource());
-            assertThat(jdbc.sql("select count(*) from child_run")
+            assertThat(result.faults()).as("after kills at %s", result.killed()).isEmpty();
+            assertThat(scenario.hosts().effects())
+                    .extracting(effect -> effect.node() + " " + effect.effect())
+                    .containsExactly(
+                            "db-1 service stopped",
+                            "db-1 kernel installed",
+                            "db-1 reboot requested",
+                            "db-1 node off",
+                            "db-1 node on",
+                            "db-2 kernel installed",
+                            "db-2 reboot requested",
+                            "db-2 node off",
+                            "db-2 node on");
+            assertThat(JdbcClient.create(scenario.dataSource())
+                            .sql("select count(*) from child_run")
                             .query(Long.class)
                             .single())
                     .as("a plan-only run and a real one for each host")
                     .isEqualTo(4);
-            assertThat(jdbc.sql(
-                                    """
-                                    select b.started_at >= a.ended_at from child_run a, child_run b
-                                    where a.turn = 'run/1/db-1' and b.turn = 'run/1/db-2'""")
-                            .query(Boolean.class)
-                            .single())
-                    .as("one after the other")
-                    .isTrue();
             return result;
         }
     }
