@@ -9,8 +9,6 @@ import io.quiesce.execution.api.ActGuard;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.plan.Surveyed;
-import io.quiesce.steps.plan.PlanSurvey;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +18,8 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.camunda.bpm.engine.impl.cfg.TransactionState;
 import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -38,14 +38,11 @@ public class CrashHook {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                if (bean instanceof PlanSurvey survey) {
-                    return new WatchedSurvey(new WatchedStep(survey, reaper, database), survey.plan());
+                if (name.equals("stepRunner")) {
+                    watchSteps(bean, reaper, database);
                 }
                 if (bean instanceof ActGuard guard) {
                     return (ActGuard) (context, step) -> guard.guarded(context, unwrapped(step));
-                }
-                if (bean instanceof Step step) {
-                    return new WatchedStep(step, reaper, database);
                 }
                 if (bean instanceof JavaDelegate delegate) {
                     return new WatchedDelegate(delegate, reaper, database);
@@ -58,11 +55,20 @@ public class CrashHook {
         };
     }
 
+    /** Only the runner gets wrapped steps. Other beans need a step by its class, or by its further interfaces. */
+    private static void watchSteps(Object runner, Reaper reaper, ObjectProvider<DataSource> database) {
+        DirectFieldAccessor fields = new DirectFieldAccessor(runner);
+        Object beans = fields.getPropertyValue("beans");
+        Object watching = Proxy.newProxyInstance(
+                CrashHook.class.getClassLoader(), new Class<?>[] {BeanFactory.class}, (proxy, method, arguments) -> {
+                    Object bean = method.invoke(beans, arguments);
+                    return bean instanceof Step step ? new WatchedStep(step, reaper, database) : bean;
+                });
+        fields.setPropertyValue("beans", watching);
+    }
+
     /** Guards tell steps apart by their class. */
     private static Step unwrapped(Step step) {
-        if (step instanceof WatchedSurvey survey) {
-            return survey.watched().step();
-        }
         return step instanceof WatchedStep watched ? watched.step() : step;
     }
 
@@ -147,20 +153,6 @@ public class CrashHook {
         @Override
         public boolean endsOvertaken() {
             return step.endsOvertaken();
-        }
-    }
-
-    /** Other steps ask a survey for the type of its plan. */
-    private record WatchedSurvey(WatchedStep watched, Class<? extends Surveyed> plan) implements PlanSurvey {
-
-        @Override
-        public Outcome run(StepContext context) {
-            return watched.run(context);
-        }
-
-        @Override
-        public String name() {
-            return watched.name();
         }
     }
 
