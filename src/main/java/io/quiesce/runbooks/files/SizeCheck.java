@@ -28,6 +28,10 @@ public final class SizeCheck {
 
     private static final Pattern TOKEN = Pattern.compile("\\p{L}[\\p{L}\\d_]*+|\\d++|\\S");
 
+    /** An option of a select, as it is written for each node of the inventory. A parser does not recurse along a list. */
+    private static final Pattern OPTION =
+            Pattern.compile("\\{\"label\": \"[\\w.-]++\", \"value\": \"[\\w.-]++\"}(?:, |(?=]))");
+
     private final String whole;
     private final int deployments;
     private final Map<Limit, Long> totals = new EnumMap<>(Limit.class);
@@ -131,7 +135,7 @@ public final class SizeCheck {
 
     private void countDiagramText(String text) {
         if (text.contains("${") || text.contains("#{")) {
-            countExpression(text);
+            countExpression(text, text);
         }
     }
 
@@ -141,16 +145,17 @@ public final class SizeCheck {
                 count(Limit.JSON_DEPTH, json.getParsingContext().getNestingDepth());
                 count(Limit.JSON_VALUES, token.isStructStart() || token.isScalarValue() ? 1 : 0);
                 if (token == JsonToken.VALUE_STRING && json.getText().startsWith("=")) {
-                    countExpression(json.getText());
+                    countExpression(json.getText(), OPTION.matcher(json.getText()).replaceAll(""));
                 }
             }
         }
     }
 
-    private void countExpression(String text) {
+    /** @param recursive the parts of the text in which a parser may recurse */
+    private void countExpression(String text, String recursive) {
         count(Limit.EXPRESSION_CHARACTERS, text.length());
         // the parsers and the evaluation recurse at each operator and each bracket
-        count(Limit.EXPRESSION_TOKENS, TOKEN.matcher(text).results().count());
+        count(Limit.EXPRESSION_TOKENS, TOKEN.matcher(recursive).results().count());
         count(Limit.EXPRESSION_DEPTH, bracketDepth(text));
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.runbooks.forms;
 import static io.quiesce.openvstorage.node.OpenVStorage.BACKEND;
 import static io.quiesce.openvstorage.node.OpenVStorage.MASTER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quiesce.inventory.Cluster;
@@ -12,7 +13,9 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import java.nio.file.Path;
 import java.time.Duration;
+import io.quiesce.runbooks.files.SizeCheck;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -52,6 +55,15 @@ class FormListsTest {
                 .isEqualTo("=if cluster = \"a\" then [{\"label\": \"m1\", \"value\": \"m1\"},"
                         + " {\"label\": \"m2\", \"value\": \"m2\"}] else if cluster = \"b\" then"
                         + " [{\"label\": \"n1\", \"value\": \"n1\"}] else []");
+    }
+
+    @Test
+    void theNodesOfALargeClusterStayWithinTheLimitsOfADeployment() {
+        String[] names = IntStream.range(0, 1_000).mapToObj(i -> "host-" + i).toArray(String[]::new);
+        String filled = FormLists.with(NODES, List.of(cluster("a", names)));
+
+        assertThat(filled).contains("host-999");
+        assertThatNoException().isThrownBy(() -> SizeCheck.ofDeployment().addContent("start.form", filled));
     }
 
     @Test
