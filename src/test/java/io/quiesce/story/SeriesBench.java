@@ -2,6 +2,9 @@ package io.quiesce.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.Target;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.bench.Growth;
 import io.quiesce.series.TurnState;
@@ -9,6 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +26,17 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** Measures a rolling reboot of 20 and of 200 scripted hosts. They answer at once, so all time is Quiesce's own. */
-class SeriesBench extends SeriesStory<ScriptedCluster> {
+class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
 
-    private static final int WARM_UP = 5;
+    private static final int WARM_UP = 10;
     private static final List<Integer> SIZES = List.of(WARM_UP, 20, 200);
     private static final int REQUESTS = 5;
 
     /** Ten times the nodes, and room for noise. */
     private static final double MAX_GROWTH = 12;
+
+    private static final String BETWEEN = "between two hosts, median, ms";
+    private static final double MAX_BETWEEN_MILLIS = 2_000;
 
     @TempDir
     static Path folder;
@@ -39,14 +48,43 @@ class SeriesBench extends SeriesStory<ScriptedCluster> {
     private Clock clock;
 
     SeriesBench() {
-        super(clock -> cluster(WARM_UP, clock));
+        super(clock -> new TimedHosts(WARM_UP, clock));
     }
 
-    private static ScriptedCluster cluster(int size, Clock clock) {
-        return new ScriptedCluster("of-" + size, clock, nodes(size).toArray(String[]::new));
+    /** Notes when each host gets its reboot and its last command. */
+    static final class TimedHosts extends ScriptedCluster {
+
+        private final Map<String, Instant> rebooted = new HashMap<>();
+        private final Map<String, Instant> lastCommand = new HashMap<>();
+        private int commands;
+
+        TimedHosts(int size, Clock clock) {
+            super("of-" + size, clock, nodeNames(size).toArray(String[]::new));
+        }
+
+        @Override
+        public synchronized CommandResult run(Target target, Command command) {
+            commands++;
+            String node = target.node();
+            lastCommand.put(node, timeOn(node));
+            if (command.line().contains("shutdown -r now")) {
+                rebooted.putIfAbsent(node, timeOn(node));
+            }
+            return super.run(target, command);
+        }
+
+        /** From the last command on a host to the reboot of the next, sorted. A wait that the story skips counts. */
+        synchronized List<Long> millisBetweenHosts() {
+            return IntStream.range(1, nodes().size())
+                    .mapToObj(i -> Duration.between(
+                                    lastCommand.get(nodes().get(i - 1)), rebooted.get(nodes().get(i)))
+                            .toMillis())
+                    .sorted()
+                    .toList();
+        }
     }
 
-    private static List<String> nodes(int size) {
+    private static List<String> nodeNames(int size) {
         return IntStream.range(0, size)
                 .mapToObj(i -> "h%d-%d".formatted(size, i))
                 .toList();
@@ -65,7 +103,7 @@ class SeriesBench extends SeriesStory<ScriptedCluster> {
         for (int size : SIZES) {
             text.append("    - name: of-%d%n      stack: hosts%n".formatted(size))
                     .append("      reboot: { health: check-host }\n      nodes:\n");
-            for (String node : nodes(size)) {
+            for (String node : nodeNames(size)) {
                 text.append("        - { name: %s, address: 127.0.0.1, port: %d }%n".formatted(node, ++port));
             }
         }
@@ -82,33 +120,43 @@ class SeriesBench extends SeriesStory<ScriptedCluster> {
         System.out.println(growth);
         assertThat(growth.usual().keySet())
                 .allSatisfy(figure -> assertThat(growth.of(figure)).as(figure).isLessThan(MAX_GROWTH));
+        assertThat(growth.tenfold().get(BETWEEN)).isLessThan(MAX_BETWEEN_MILLIS);
     }
 
     private Map<String, Double> measure(int size) {
-        hosts = cluster(size, clock);
+        hosts = new TimedHosts(size, clock);
         wire.connect(hosts);
         Map<String, Double> figures = new LinkedHashMap<>();
         double before = databaseKiB();
-        long begun = System.nanoTime();
+        double begun = processorSeconds();
         StoryRun run = start("hosts-rolling-reboot");
         run.asks("Task_ApprovePlan");
-        figures.put("making the plan, s", (System.nanoTime() - begun) / 1e9);
+        figures.put("making the plan, processor s", processorSeconds() - begun);
         figures.put("database after the plan, KiB", databaseKiB() - before);
         request(run, "/plan.json", "the plan", figures);
 
-        begun = System.nanoTime();
+        begun = processorSeconds();
         run.approve();
         for (int done = 1; done <= size; done++) {
             int expected = done;
             run.until("host " + done, () -> hosts.changes("reboot").size() >= expected);
         }
         run.endsAt(DONE);
-        figures.put("all reboots, s", (System.nanoTime() - begun) / 1e9);
+        figures.put("all reboots, processor s", processorSeconds() - begun);
+        List<Long> between = hosts.millisBetweenHosts();
+        figures.put(BETWEEN, (double) between.get(between.size() / 2));
+        figures.put("between two hosts, longest, ms", (double) between.get(between.size() - 1));
+        figures.put("commands", (double) hosts.commands);
         assertThat(series(run).turns(TurnState.DONE)).hasSize(size);
         figures.put("database at the end, KiB", databaseKiB() - before);
         request(run, "", "the page", figures);
         request(run, "/live", "an update of the page", figures);
         return figures;
+    }
+
+    /** Other programs change it less than the time on the clock. */
+    private static double processorSeconds() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
     }
 
     private void request(StoryRun run, String route, String what, Map<String, Double> figures) {
