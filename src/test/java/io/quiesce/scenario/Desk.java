@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -107,7 +108,9 @@ public final class Desk {
     /** Variables as the engine's REST interface wants them. */
     public static Map<String, Object> variables(Map<String, Object> values) {
         Map<String, Object> variables = new TreeMap<>();
-        values.forEach((name, value) -> variables.put(name, Map.of("value", value)));
+        values.forEach((name, value) -> variables.put(
+                name,
+                value instanceof List ? Map.of("type", "Json", "value", Json.write(value)) : Map.of("value", value)));
         return Map.of("variables", variables);
     }
 }

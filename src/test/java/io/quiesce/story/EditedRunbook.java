@@ -10,7 +10,9 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +22,7 @@ public final class EditedRunbook {
 
     private final String id;
     private final Map<String, String> scripts = new HashMap<>();
+    private final List<String> fields = new ArrayList<>();
     private String text;
 
     public EditedRunbook(String shipped) {
@@ -58,6 +61,12 @@ public final class EditedRunbook {
         return this;
     }
 
+    /** Adds a component, in JSON, to the start form. */
+    public EditedRunbook field(String component) {
+        fields.add(component + ",");
+        return this;
+    }
+
     private EditedRunbook insert(String after, String name, String element) {
         Matcher flow = Pattern.compile("(<(?:bpmn:)?sequenceFlow [^>]*sourceRef=.)%s(?=['\"])".formatted(after))
                 .matcher(text);
@@ -76,6 +85,9 @@ public final class EditedRunbook {
     public String deploy(EngineRest engine) throws IOException {
         Map<String, String> files = new HashMap<>(EngineRest.byFileName(WholeRunbook.of(id, text)));
         files.putAll(scripts);
+        files.replaceAll((name, content) -> name.endsWith("-start.form")
+                ? content.replaceFirst("\"components\": \\[", "$0" + String.join("", fields))
+                : content);
         HttpResponse<String> answer = engine.deploy(id, files);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return id;

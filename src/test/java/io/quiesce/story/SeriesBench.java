@@ -76,8 +76,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         /** From the last command on a host to the reboot of the next, sorted. A wait that the story skips counts. */
         synchronized List<Long> millisBetweenHosts() {
             return IntStream.range(1, nodes().size())
-                    .mapToObj(i -> Duration.between(
-                                    lastCommand.get(nodes().get(i - 1)), rebooted.get(nodes().get(i)))
+                    .mapToObj(i -> Duration.between(lastCommand.get(nodes().get(i - 1)), rebooted.get(nodes().get(i)))
                             .toMillis())
                     .sorted()
                     .toList();

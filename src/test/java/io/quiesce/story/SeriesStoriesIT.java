@@ -83,6 +83,37 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
+    void fieldsOfBothStartFormsReachEachChild() throws IOException {
+        hosts.on(".*notify .*", (node, line) -> {
+            hosts.changed(
+                    "notify",
+                    line.substring(line.indexOf("notify ") + 7).replace("'", "").strip());
+            return ScriptedCluster.prints("OK");
+        });
+        String ticket = "{\"type\": \"textfield\", \"id\": \"%1$s\", \"key\": \"%1$s\", \"label\": \"%1$s\","
+                + " \"validate\": {\"required\": true, \"maxLength\": 20}}";
+        String teams = "{\"type\": \"checklist\", \"id\": \"teams\", \"key\": \"teams\", \"label\": \"Teams\","
+                + " \"validate\": {\"required\": true},"
+                + " \"values\": [{\"label\": \"a\", \"value\": \"a\"}, {\"label\": \"b\", \"value\": \"b\"}]}";
+        String child = childWithCheck("notify {{ticket}} {{teams}}")
+                .field(ticket.formatted("ticket"))
+                .field(teams)
+                .deploy(engine());
+        String series = new EditedRunbook(RUNBOOK)
+                .replace("\"%s\"".formatted(CHILD), "\"%s\"".formatted(child))
+                .field(ticket.formatted("ticket"))
+                .field(ticket.formatted("onlyOfSeries"))
+                .field(teams)
+                .deploy(engine());
+
+        start(series, Map.of("ticket", "CHG-7", "onlyOfSeries", "x", "teams", List.of("a", "b")))
+                .approve()
+                .endsAt(DONE);
+
+        assertThat(hosts.changes("notify")).hasSize(4).containsOnly("CHG-7 a b");
+    }
+
+    @Test
     void oneApprovalPatchesAndRebootsEachHostInTurn() {
         hosts.fault("db-1", Fault.CLOCK_SKEW);
         StoryRun run = start(RUNBOOK, Map.of("patch", true));
@@ -174,6 +205,9 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
         abandon(run, "db-1");
 
         StoryRun.Question failure = run.failsAt(RUN_SERIES, "db-1").because(CHILD_NOT_DONE);
+        assertThat(run.page("questions").at("/0/choices/0/cost").asText())
+                .contains("new run")
+                .doesNotContain("phase");
         repeat(run, "runSeries");
         assertThat(states(run)).containsExactly(FAILED, WAITING);
         assertThat(children(run, false)).hasSize(1);

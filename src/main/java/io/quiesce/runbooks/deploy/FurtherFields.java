@@ -1,7 +1,10 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.runbooks.rules.model.Originals;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
@@ -24,23 +27,29 @@ public final class FurtherFields {
 
     /** Takes the id of a runbook. Returns false if that runbook is not deployed. */
     public boolean areAskedBy(String runbook) {
-        return holdsForLatest(
-                runbook, latest -> deployed.of(latest).fields().stream().anyMatch(field -> !isKnown(runbook, field)));
+        return !of(runbook).isEmpty();
+    }
+
+    /** Returns the names of these fields; none if the runbook is not deployed. */
+    public List<String> of(String runbook) {
+        return ofLatest(runbook, latest -> deployed.of(latest).fields()).orElse(Set.of()).stream()
+                .filter(field -> !isKnown(runbook, field))
+                .toList();
     }
 
     /** Whether the runbook has a plan, so that its start form can offer a plan-only run. */
     public boolean hasPlan(String runbook) {
-        return holdsForLatest(runbook, deployed::hasPlan);
+        return ofLatest(runbook, deployed::hasPlan).orElse(false);
     }
 
-    private boolean holdsForLatest(String runbook, Predicate<ProcessDefinition> test) {
+    private <T> Optional<T> ofLatest(String runbook, Function<ProcessDefinition, T> read) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {
                     ProcessDefinition latest =
                             context.getProcessDefinitionManager().findLatestDefinitionByKeyAndTenantId(runbook, null);
-                    return latest != null && test.test(latest);
+                    return Optional.ofNullable(latest).map(read);
                 }));
     }
 

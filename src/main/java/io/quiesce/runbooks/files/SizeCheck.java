@@ -145,7 +145,8 @@ public final class SizeCheck {
                 count(Limit.JSON_DEPTH, json.getParsingContext().getNestingDepth());
                 count(Limit.JSON_VALUES, token.isStructStart() || token.isScalarValue() ? 1 : 0);
                 if (token == JsonToken.VALUE_STRING && json.getText().startsWith("=")) {
-                    countExpression(json.getText(), OPTION.matcher(json.getText()).replaceAll(""));
+                    countExpression(
+                            json.getText(), OPTION.matcher(json.getText()).replaceAll(""));
                 }
             }
         }

@@ -17,6 +17,7 @@ import io.quiesce.transcript.decisions.Decision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.camunda.spin.plugin.variable.SpinValues;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -52,11 +53,12 @@ public final class Children {
         this.aborts = aborts;
     }
 
-    /** @param variables the start variables, with cluster and reason; texts and booleans */
+    /** @param variables the start variables, with cluster and reason; texts, lists of texts, and booleans */
     public ChildRun plan(StepContext context, String turn, String runbook, Map<String, ?> variables) {
         return once(context, turn, () -> {
-            children.announce(context.runId(), turn, Json.write(variables), null);
-            starts.planOnly(runbook, variables, context.lease().person());
+            String stored = Json.write(variables);
+            children.announce(context.runId(), turn, stored, null);
+            starts.planOnly(runbook, valuesOf(stored), context.lease().person());
         });
     }
 
@@ -98,9 +100,13 @@ public final class Children {
         for (Map.Entry<String, JsonNode> each :
                 Json.readTree("start variables", json).properties()) {
             JsonNode value = each.getValue();
-            values.put(each.getKey(), value.isBoolean() ? value.booleanValue() : value.asText());
+            values.put(each.getKey(), StartVariables.ALWAYS.contains(each.getKey()) ? value.asText() : typed(value));
         }
         return values;
+    }
+
+    private static Object typed(JsonNode value) {
+        return value.isArray() ? SpinValues.jsonValue(value.toString()).create() : TakeLease.typed(value.asText());
     }
 
     /**

@@ -230,7 +230,8 @@ final class TakeLease implements JavaDelegate {
         return kind == ReadOnlyRun.Kind.STATUS || Starter.isAutomatic(lease.person());
     }
 
-    private static Object typed(String value) {
+    /** A gateway needs a checkbox as a boolean. */
+    static Object typed(String value) {
         return value.equals("true") || value.equals("false") ? Boolean.valueOf(value) : value;
     }
 

@@ -8,6 +8,7 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
@@ -16,6 +17,7 @@ import io.quiesce.series.TurnProgress;
 import io.quiesce.series.TurnState;
 import io.quiesce.steps.lifecycle.Children;
 import io.quiesce.steps.lifecycle.SeriesOptions;
+import io.quiesce.steps.support.RunValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,13 +37,24 @@ final class PlanRuns {
     private final ReadOnlyRuns readOnlyRuns;
     private final Plans plans;
     private final SiteTurns siteTurns;
+    private final FurtherFields further;
+    private final RunValues values;
 
-    PlanRuns(SeriesStore store, Children children, ReadOnlyRuns readOnlyRuns, Plans plans, SiteTurns siteTurns) {
+    PlanRuns(
+            SeriesStore store,
+            Children children,
+            ReadOnlyRuns readOnlyRuns,
+            Plans plans,
+            SiteTurns siteTurns,
+            FurtherFields further,
+            RunValues values) {
         this.store = store;
         this.children = children;
         this.readOnlyRuns = readOnlyRuns;
         this.plans = plans;
         this.siteTurns = siteTurns;
+        this.further = further;
+        this.values = values;
     }
 
     /**
@@ -73,7 +86,8 @@ final class PlanRuns {
     private boolean start(StepContext context, Series series, Turn turn) {
         Lease lease = context.lease();
         String runbook = turn.runbook(series.runbook());
-        Map<String, String> variables = new HashMap<>(
+        Map<String, Object> variables = furtherFields(lease, runbook);
+        variables.putAll(
                 series.ofSite()
                         ? siteTurns.settingsFor(runbook, lease)
                         : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
@@ -87,6 +101,18 @@ final class PlanRuns {
             store.refused(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }
+    }
+
+    /** Returns the parent's values for the fields that an editor has added to the child's start form. */
+    private Map<String, Object> furtherFields(Lease parent, String runbook) {
+        Map<String, Object> fields = new HashMap<>();
+        for (String name : further.of(runbook)) {
+            List<String> given = values.kept(parent.runId(), name);
+            if (!given.isEmpty()) {
+                fields.put(name, given.size() == 1 ? given.get(0) : given);
+            }
+        }
+        return fields;
     }
 
     /** Returns a blocking finding for each turn whose run was refused, or has ended without an answer. */

@@ -11,13 +11,13 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.runbooks.files.SizeCheck;
 import java.nio.file.Path;
 import java.time.Duration;
-import io.quiesce.runbooks.files.SizeCheck;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
