@@ -243,6 +243,7 @@ class PackageRulesTest {
                                 "plan",
                                 "power",
                                 "runbooks",
+                                "series",
                                 "steps",
                                 "transcript",
                                 "execution"),

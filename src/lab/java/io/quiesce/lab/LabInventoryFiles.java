@@ -59,7 +59,6 @@ final class LabInventoryFiles {
             appendApplications(yaml, description.path("applications"));
             appendSchedule(yaml, cluster);
         }
-
         return yaml.toString();
     }
 

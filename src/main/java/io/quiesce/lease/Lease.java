@@ -22,6 +22,9 @@ public record Lease(
         Map<String, String> settings,
         Instant takenAt) {
 
+    /** The setting that names what a person left out of the run. */
+    public static final String LEAVE_OUT = "leaveOut";
+
     public Lease {
         settings = Map.copyOf(settings);
     }

@@ -19,13 +19,25 @@ public final class RunTimes {
         this.clock = clock;
     }
 
-    /** Records a run that ends well just now. Counts from its approval, and does nothing for a run without one. */
+    /**
+     * Records a run that ends well just now. Counts from its approval, and does nothing for a run without one. A run
+     * that left something out cannot shorten the stored time.
+     */
     public void keep(Lease lease) {
         jdbc.sql("select approved_at from plan where root_id = ? and approved_at is not null")
                 .param(lease.runId())
                 .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
                 .optional()
-                .ifPresent(approved -> replace(lease, Duration.between(approved, clock.instant())));
+                .map(approved -> Duration.between(approved, clock.instant()))
+                .filter(took -> isWhole(lease)
+                        || of(lease.cluster(), lease.runbook())
+                                .filter(before -> before.compareTo(took) > 0)
+                                .isEmpty())
+                .ifPresent(took -> replace(lease, took));
+    }
+
+    private static boolean isWhole(Lease lease) {
+        return lease.settings().getOrDefault(Lease.LEAVE_OUT, "").isBlank();
     }
 
     private void replace(Lease lease, Duration took) {

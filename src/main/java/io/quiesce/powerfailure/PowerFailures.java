@@ -2,6 +2,7 @@ package io.quiesce.powerfailure;
 
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -52,8 +53,11 @@ public final class PowerFailures {
             Collection<String> names, String person, boolean mayBeEarlierScript, Predicate<String> endedWell) {
         List<String> clusters = distinct(names);
         boolean isRetry = mayBeEarlierScript && clusters.stream().allMatch(reports::expectsRetry);
+        // sites first, or one of their clusters would take its lock and go down out of order
         List<PowerReportOutcome> outcomes = clusters.stream()
+                .sorted(Comparator.comparing(name -> !shutdowns.isSite(name)))
                 .map(cluster -> reports.failed(cluster, person, isRetry, endedWell))
+                .sorted(Comparator.comparing(outcome -> clusters.indexOf(outcome.cluster())))
                 .toList();
         if (mayBeEarlierScript && outcomes.stream().anyMatch(outcome -> outcome.state() == ReportState.refused)) {
             clusters.forEach(failures::refused);

@@ -87,12 +87,17 @@ final class PowerReports {
             return refused(report, "Quiesce does not know how to shut this cluster down.");
         }
         return join(report, isRetry)
-                .or(() -> shutdowns
-                        .ofSite(cluster)
-                        .map(run ->
-                                report.outcome(ReportState.running, run, "The shutdown of its site is on its way.")))
+                .or(() -> shutdowns.ofSite(cluster).map(run -> leaveToSite(run, report, isRetry)))
                 .or(() -> runs.latest(cluster).flatMap(last -> after(last, report, isRetry, endedWell)))
                 .orElseGet(() -> start(report));
+    }
+
+    /** The site's run may be waiting for a person, who does not know yet that the power is away. */
+    private PowerReportOutcome leaveToSite(String run, PowerReport report, boolean isRetry) {
+        if (!isRetry) {
+            writeOnce(() -> alarms.shutdownIsOnItsWay(run, report.cluster()));
+        }
+        return report.outcome(ReportState.running, run, "The shutdown of its site is on its way.");
     }
 
     /** Handles a report after a shutdown that is over or being aborted. Returns empty if that has no bearing on it. */
@@ -102,6 +107,9 @@ final class PowerReports {
         if (isSameFailure && !endedWell.test(last.id())) {
             // a concurrent report may have started this run just now
             return join(report, isRetry).or(() -> Optional.of(ignored(report, last.id(), STOPPED)));
+        }
+        if (!isSameFailure && !parts.knowsAllNodes(report.cluster(), last.id())) {
+            return Optional.empty();
         }
         List<Target> nodes =
                 parts.nodesToPowerOff(report.cluster(), last.id(), shutdowns.includesBackend(report.cluster()));

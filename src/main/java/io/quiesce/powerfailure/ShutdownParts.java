@@ -8,6 +8,7 @@ import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.PlannedPower;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.plan.PlanBody;
@@ -48,6 +49,14 @@ final class ShutdownParts {
 
     private Optional<Part> part(String cluster, String run) {
         return inventory.cluster(cluster).flatMap(known -> plans.of(run).map(plan -> new Part(known, plan)));
+    }
+
+    /** Whether {@link #nodesToPowerOff} misses none. A plan with more than notes may have left some out. */
+    boolean knowsAllNodes(String name, String run) {
+        return inventory.cluster(name).filter(this::hasOwnSteps).isPresent()
+                || plans.of(run).stream()
+                        .flatMap(plan -> plan.findings().stream())
+                        .allMatch(finding -> finding.severity() == FindingSeverity.INFORMS);
     }
 
     /** Returns the nodes that a shutdown like this one powers off. Others, such as clients, stay on. */

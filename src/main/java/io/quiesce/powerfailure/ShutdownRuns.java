@@ -8,6 +8,8 @@ import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.series.TurnState;
 import io.quiesce.transcript.Decisions;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +35,8 @@ final class ShutdownRuns {
     private final Decisions decisions;
     private final RuntimeService runtime;
     private final Plans plans;
+    private final SeriesStore series;
+    private final PowerFailureRuns failures;
 
     ShutdownRuns(
             Inventory inventory,
@@ -42,7 +46,9 @@ final class ShutdownRuns {
             Leases leases,
             Decisions decisions,
             RuntimeService runtime,
-            Plans plans) {
+            Plans plans,
+            SeriesStore series,
+            PowerFailureRuns failures) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
@@ -51,6 +57,8 @@ final class ShutdownRuns {
         this.decisions = decisions;
         this.runtime = runtime;
         this.plans = plans;
+        this.series = series;
+        this.failures = failures;
     }
 
     /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
@@ -80,13 +88,25 @@ final class ShutdownRuns {
                 .filter(leases::runExists);
     }
 
-    /** Returns the approved shutdown of a site that holds this cluster. */
+    boolean isSite(String name) {
+        return inventory.site(name).isPresent();
+    }
+
+    /** Returns the shutdown of a site that will take this cluster down: one that is approved, or that a failure drives. */
     Optional<String> ofSite(String cluster) {
         return leases.of(cluster)
                 .flatMap(held -> leases.ofRunIfAny(held.runId()))
                 .flatMap(holder -> inventory.site(holder.cluster()))
                 .flatMap(site -> running(site.name()))
-                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent() && !isAborted(run));
+                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent()
+                        || failures.lockOutage(run).isPresent())
+                .filter(run -> !isAborted(run) && !skips(run, cluster));
+    }
+
+    private boolean skips(String run, String cluster) {
+        return series.of(run).stream()
+                .flatMap(its -> its.turns(TurnState.SKIPPED).stream())
+                .anyMatch(turn -> turn.name().equals(cluster));
     }
 
     boolean isAborted(String run) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.ManagementService;
 import org.springframework.stereotype.Component;
 
@@ -59,7 +60,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
                 && run.routine()
                 && answer != null
                 && children.of(run.id()).isEmpty()
-                && leases.of(run.lease().cluster()).isEmpty()) {
+                && !isInMaintenance(run.lease().cluster())) {
             Subject subject = Subject.of(run);
             Optional<String> battery = batteryWarning(subject);
             keep(
@@ -69,6 +70,12 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
                     (run.why() + " " + battery.orElse("")).strip(),
                     run.id());
         }
+    }
+
+    /** Whether a run holds this cluster, or this site or one of its clusters. */
+    boolean isInMaintenance(String name) {
+        return Stream.concat(Stream.of(name), inventory.site(name).stream().flatMap(site -> site.clusters().stream()))
+                .anyMatch(each -> leases.of(each).isPresent());
     }
 
     /** This is no finding of the plan: there it would keep a shutdown waiting for a person while the battery runs down. */

@@ -7,7 +7,6 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.inventory.Timing;
-import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
@@ -43,7 +42,6 @@ public final class Scheduler {
     private final ReadOnlyStarts starts;
     private final ReadOnlyRuns runs;
     private final ReadinessAnswers answers;
-    private final Leases leases;
     private final ScheduleSettings settings;
     private final ApplicationAvailability application;
     private final TransactionTemplate transaction;
@@ -57,7 +55,6 @@ public final class Scheduler {
             ReadOnlyStarts starts,
             ReadOnlyRuns runs,
             ReadinessAnswers answers,
-            Leases leases,
             ScheduleSettings settings,
             ApplicationAvailability application,
             TransactionTemplate transaction,
@@ -69,7 +66,6 @@ public final class Scheduler {
         this.starts = starts;
         this.runs = runs;
         this.answers = answers;
-        this.leases = leases;
         this.settings = settings;
         this.application = application;
         this.transaction = transaction;
@@ -110,7 +106,7 @@ public final class Scheduler {
         entries.stream()
                 .filter(entry -> !dueAt.apply(entry).isAfter(now))
                 .sorted(Comparator.comparing(dueAt))
-                .filter(entry -> leases.of(entry.subject().cluster()).isEmpty())
+                .filter(entry -> !answers.isInMaintenance(entry.subject().cluster()))
                 .forEach(entry -> entry.start()
                         .accept(() -> rows.claim(entry.subject(), last.getOrDefault(entry.subject(), now), now)));
     }

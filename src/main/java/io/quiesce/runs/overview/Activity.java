@@ -7,6 +7,7 @@ import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.Tone;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,32 @@ record Activity(@Nullable Sign sign, String text, String detail, @Nullable Strin
                 .min(Comparator.comparing(readiness -> GRAVITY.indexOf(readiness.answer())))
                 .map(worst -> ofReadiness(cluster, worst, runbooks, time))
                 .orElse(new Activity(null, "", "No run yet", null));
+    }
+
+    /**
+     * A site has no state, so its last run counts until a newer readiness is known.
+     *
+     * @param members the clusters of the site
+     */
+    static Activity ofSite(ClusterNow site, List<ClusterNow> members, List<StartableRunbook> runbooks, PageTime time) {
+        if (site.use() != null) {
+            return of(site, runbooks, time);
+        }
+        List<String> locked = members.stream()
+                .filter(each -> each.use() != null)
+                .map(ClusterNow::name)
+                .toList();
+        if (!locked.isEmpty()) {
+            return new Activity(null, "A shutdown could not start now", "locked: " + String.join(", ", locked), null);
+        }
+        RunFacts last = site.last();
+        Instant ended = last == null ? null : last.ended();
+        return last != null
+                        && ended != null
+                        && site.readiness().stream()
+                                .allMatch(each -> each.checkedAt().isBefore(ended))
+                ? ofRun(last, time)
+                : of(site, runbooks, time);
     }
 
     private static boolean explainsState(ClusterNow cluster) {

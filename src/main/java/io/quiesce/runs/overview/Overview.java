@@ -144,11 +144,8 @@ public final class Overview {
         List<ClusterRow> rows =
                 clusters.stream().map(cluster -> row(cluster, ends, open, time)).toList();
         List<SiteRow> sites = all.stream()
-                .flatMap(each ->
-                        inventory
-                                .site(each.name())
-                                .map(site -> new SiteRow(site, row(each, ends, open, time)))
-                                .stream())
+                .flatMap(each -> inventory.site(each.name()).stream()
+                        .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
                 .toList();
         return new FrontPageContent(
                 time, headline, rows, sites, runsWithoutCluster(all, atMost), waiting, stuck, endedRuns(ends));

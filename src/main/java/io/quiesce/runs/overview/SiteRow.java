@@ -1,10 +1,26 @@
 package io.quiesce.runs.overview;
 
 import io.quiesce.inventory.Site;
+import io.quiesce.runs.history.StartableRunbook;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A site as the front page shows it.
+ * A site as the front page shows it. It has no state and no hosts of its own.
  *
- * @param row its run, its readiness and its runbooks; a site has no state and no hosts of its own
+ * @param use null if no run holds the site
  */
-record SiteRow(Site site, ClusterRow row) {}
+record SiteRow(Site site, @Nullable ClusterUse use, Activity activity, StartMenu menu) {
+
+    static SiteRow of(
+            Site site, ClusterNow now, List<ClusterNow> clusters, List<StartableRunbook> runbooks, PageTime time) {
+        List<ClusterNow> members = clusters.stream()
+                .filter(each -> site.clusters().contains(each.name()))
+                .toList();
+        return new SiteRow(
+                site,
+                now.use(),
+                Activity.ofSite(now, members, runbooks, time),
+                StartMenu.of(now, runbooks, time.now()));
+    }
+}

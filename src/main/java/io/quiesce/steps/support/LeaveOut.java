@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 public record LeaveOut(Set<String> names) {
 
     /** The start variable that holds the names, separated by commas. */
-    public static final String SETTING = "leaveOut";
+    public static final String SETTING = Lease.LEAVE_OUT;
 
     /** The kind of a finding that gives up a flush: only an approver who did not start the run can agree to that. */
     public static final String NOT_FLUSHED = "left out, not flushed";

@@ -16,11 +16,12 @@ import org.junit.jupiter.api.Test;
 
 /** The lab's site goes down and comes back, with one approval each. */
 @Tag("matrix")
+@Tag("ci")
 class SiteIT extends ScenarioIT {
 
     private static final List<String> APPS = List.of("hosts-lab");
     private static final List<String> STORAGE = List.of("ceph-lab", "ovs-lab");
-    private static final Map<String, Object> SITE = Map.of("site", "site-lab", "reason", "power work");
+    private static final Map<String, Object> SITE = Map.of("cluster", "site-lab", "reason", "power work");
 
     @Test
     void applicationsGoDownBeforeTheirStorageAndComeUpAfterIt() {

@@ -3,6 +3,7 @@ package io.quiesce.story.site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Starter;
 import io.quiesce.plan.Readiness;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
@@ -103,12 +104,50 @@ class SitePowerFailureStoriesIT extends SiteStory {
         assertThat(stateAfterReport("campus")).isEqualTo("running");
         letQuiesceAnswer();
         assertThat(run.questions()).containsExactly(PLAN);
-        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
 
         ups().delete("/power-failure?cluster=campus");
         letQuiesceAnswer();
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changedClusters()).isEmpty();
+    }
+
+    @Test
+    void aClusterThatIsReportedBeforeItsSiteKeepsItsPlace() {
+        approveInAdvance("cluster=ceph&cluster=campus");
+
+        JsonNode answer =
+                ups().post("/power-failure?cluster=ceph&cluster=campus", null).body();
+
+        assertThat(answer.findValuesAsText("state")).containsExactly("running", "started");
+        runOf(storyOf(answer.at("/0/run").asText()), "hosts");
+        assertThat(hosts.ceph.changes()).isEmpty();
+    }
+
+    @Test
+    void aClusterCountsOnTheRunOfItsSiteOnlyIfThatWillTakeItDown() {
+        hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+        StoryRun run = start(SHUTDOWN, Map.of("leaveOut", "ovs"));
+        run.asks(PLAN);
+        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
+
+        runOf(run.approve(), "hosts").asks("Task_ResolveFailure");
+        assertThat(stateAfterReport("ceph")).isEqualTo("running");
+        assertThat(run.column("select subject from matter where kind = 'ALARM' and root_id = ?"))
+                .hasSize(1);
+
+        assertThat(control.skip(run.id(), "ceph", "operator", "still needed")).isEmpty();
+        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
+    }
+
+    @Test
+    void aSiteDoesNotCountAsOffByARunThatLeftClustersOut() {
+        StoryRun run = start(SHUTDOWN, Map.of("leaveOut", "ceph,ovs"));
+        assertThat(stateAfterReport("campus")).isEqualTo("running");
+        run.approve().endsAt(OFF);
+        ups().delete("/power-failure?cluster=campus");
+        time.pass(Duration.ofHours(1));
+
+        assertThat(stateAfterReport("campus")).isEqualTo("started");
     }
 
     @Test
@@ -166,6 +205,8 @@ class SitePowerFailureStoriesIT extends SiteStory {
         failure.answer("retry");
         slow.endsAt(OFF);
         hosts.apps.nodes().forEach(hosts.apps::switchOnByHand);
+        start(SHUTDOWN, Map.of("leaveOut", "ceph,ovs")).approve().endsAt(OFF);
+        hosts.apps.nodes().forEach(hosts.apps::switchOnByHand);
 
         Readiness readiness = checkReadiness();
         assertThat(readiness.answer()).isEqualTo(Readiness.Answer.WARNINGS);
@@ -173,9 +214,22 @@ class SitePowerFailureStoriesIT extends SiteStory {
         assertThat(readiness.reason()).contains("battery lasts 10 min");
     }
 
-    private Readiness checkReadiness() {
+    @Test
+    void aPlanDuringWorkOnOneClusterSaysNothingAboutTheSite() {
+        Run.start(port, "hosts-shutdown", Map.of("cluster", "hosts", "reason", "work"));
+
+        planAsScheduled();
+
+        assertThat(readinesses.all()).isEmpty();
+    }
+
+    private void planAsScheduled() {
         storyOf(starts.planOnly(SHUTDOWN, Map.of("cluster", "campus", "reason", "daily"), Starter.SCHEDULE))
                 .endsAt("PlanReady");
+    }
+
+    private Readiness checkReadiness() {
+        planAsScheduled();
         return readinesses.of("campus").get(0);
     }
 

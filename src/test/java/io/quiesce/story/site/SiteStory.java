@@ -21,7 +21,11 @@ abstract class SiteStory extends SeriesStory<ScriptedSite> {
     }
 
     StoryRun storyOf(String run) {
-        return new StoryRun(new Run(port, run), port, time, jdbc);
+        String businessKey = jdbc.sql("select business_key_ from act_hi_procinst where id_ = ?")
+                .param(run)
+                .query(String.class)
+                .single();
+        return new StoryRun(new Run(port, run, businessKey), port, time, jdbc);
     }
 
     /** Lets time pass until this cluster has an active run, and returns that. */
