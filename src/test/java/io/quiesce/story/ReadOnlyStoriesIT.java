@@ -331,7 +331,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         IntStream.range(0, 4).parallel().forEach(engine -> scheduler.startWhatIsDue());
         assertThat(readOnly.active()).hasSize(1);
 
-        jdbc.sql("update schedule set last_at = ?")
+        jdbc.sql("update schedule set last_at = ? where cluster = 'hosts'")
                 .param(OffsetDateTime.parse("2020-01-01T00:00Z"))
                 .update();
         scheduler.startWhatIsDue();

@@ -42,7 +42,8 @@ public final class StartButtons {
 
     /** @throws RunRefused if the cluster, the runbook or the node is unknown, or if they do not belong together */
     public StartButton require(String clusterName, Remedy remedy, List<StartableRunbook> runbooks) {
-        Cluster cluster = inventory.cluster(clusterName).orElseThrow(() -> RunRefused.unknown("cluster", clusterName));
+        Cluster cluster =
+                inventory.clusterOrSite(clusterName).orElseThrow(() -> RunRefused.unknown("cluster", clusterName));
         List<StartableRunbook> ofStack = runbooks.stream()
                 .filter(each -> cluster.stack().isOf(each.key()))
                 .toList();

@@ -128,10 +128,10 @@ class AlertmanagerIT extends PowerScenarioIT {
 
     @Test
     void theAlertOfAShutdownThatCannotBeginIsResolvedToo() {
-        assertThat(ups().post("/power-failure?cluster=ceph-lab", null).status()).isEqualTo(409);
+        assertThat(ups().post("/power-failure?cluster=vx-lab", null).status()).isEqualTo(409);
         awaitAlarm("cannot begin");
 
-        ups().delete("/power-failure?cluster=ceph-lab");
+        ups().delete("/power-failure?cluster=vx-lab");
 
         awaitResolved("QuiesceAlarm");
     }

@@ -28,7 +28,6 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails for a site, or for a cluster of a stack without Java. */
 @Tag("matrix")
-@Tag("ci")
 class SitePowerFailureStoriesIT extends SiteStory {
 
     @Autowired
@@ -119,8 +118,8 @@ class SitePowerFailureStoriesIT extends SiteStory {
                 ups().post("/power-failure?cluster=ceph&cluster=campus", null).body();
 
         assertThat(answer.findValuesAsText("state")).containsExactly("running", "started");
-        runOf(storyOf(answer.at("/0/run").asText()), "hosts");
-        assertThat(hosts.ceph.changes()).isEmpty();
+        storyOf(answer.at("/0/run").asText()).endsAt(OFF);
+        assertThat(hosts.changedClusters()).startsWith("hosts").contains("ceph");
     }
 
     @Test

@@ -21,7 +21,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("matrix")
-@Tag("ci")
 class SiteStoriesIT extends SiteStory {
 
     private static final String RESTART = "site-restart";
@@ -64,12 +63,14 @@ class SiteStoriesIT extends SiteStory {
 
     @Test
     void allLocksAreTakenOrNone() {
+        assertThat(page("/start/site-shutdown?cluster=campus")).contains("campus", "leaveOut");
         Desk operator = new Desk(port, "operator");
         String other = Run.start(port, "open-vstorage-shutdown", Map.of("cluster", "ovs", "reason", "other work"))
                 .id();
 
         assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("Cluster ovs is held", other);
         assertThat(lockedClusters()).containsExactly("ovs");
+        assertThat(page("/")).contains("locked: ovs");
 
         StoryRun site = storyOf(Run.start(port, SHUTDOWN, Map.of("site", "campus", "reason", "work", "leaveOut", "ovs"))
                 .id());
