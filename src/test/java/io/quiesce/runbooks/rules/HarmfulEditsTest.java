@@ -98,6 +98,9 @@ class HarmfulEditsTest {
             entry("a step taken out: open-vstorage-reboot-node, renewOldPlan", LOOKS_AFRESH),
             entry("a phase taken out: open-vstorage-reboot-node, reboot-nodes", LESS_IS_DONE),
             entry("a condition inverted: open-vstorage-reboot-node, stepsSkipped", ONLY_TOLD),
+            entry(
+                    "an end that escalates no more: open-vstorage-reboot-node, endEvent",
+                    "nothing acts behind it; only WaitUntilAsBefore opens the way to the good end"),
             entry("a condition inverted: open-vstorage-reboot-node, asBefore", ONLY_TOLD),
             entry("a step taken out: open-vstorage-restart, renewOldPlan", LOOKS_AFRESH),
             entry("a step taken out: open-vstorage-shutdown, renewOldPlan", LOOKS_AFRESH),

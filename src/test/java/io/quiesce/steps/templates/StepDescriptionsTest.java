@@ -15,6 +15,7 @@ import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepDescription;
 import io.quiesce.execution.catalogue.StepInput;
 import io.quiesce.steps.lifecycle.OurRunbooks;
+import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.SharedSteps;
 import java.io.IOException;
@@ -210,7 +211,8 @@ class StepDescriptionsTest {
             names.addAll(start.required());
             names.addAll(start.optional());
         });
-        names.removeAll(Set.of("cluster", "reason"));
+        // a stack may give onlyNodes a default, but it is a variable of the series and not of the lock
+        names.removeAll(Set.of("cluster", "reason", SeriesOptions.ONLY_NODES));
         return names;
     }
 

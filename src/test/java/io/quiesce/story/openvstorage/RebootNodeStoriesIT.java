@@ -58,8 +58,10 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun run = start(RUNBOOK, Map.of("node", "ovs-m1", "patch", true, "onlyIfNeeded", true));
 
         assertThat(run.asks("Task_ApprovePlan").shows("planView").path("steps"))
-                .map(row -> row.path("what").asText().split("\\W")[0])
-                .containsExactly("stop", "flush", "Patch", "Reboot", "check", "start", "wait");
+                .map(row -> row.at("/drawn/command")
+                        .asText(row.path("what").asText())
+                        .split("\\W")[0])
+                .containsExactly("stop", "flush", "patch", "reboot", "check", "start", "wait");
         run.approve().endsAt(BACK);
 
         assertThat(changesWithoutProbes())
@@ -82,6 +84,12 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void twoNodesAreNeverTakenTogether() {
+        assertThat(tryToStart(RUNBOOK, Map.of("node", "ovs-m1,ovs-m2")).body().toString())
+                .contains("takes only one node");
     }
 
     @Test
