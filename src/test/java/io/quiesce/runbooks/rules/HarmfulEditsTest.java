@@ -121,6 +121,7 @@ class HarmfulEditsTest {
             entry("a step taken out: vxvm-clean-leave, renewOldPlan", LOOKS_AFRESH),
             entry("a boundary event taken off: vxvm-rolling-reboot, boundaryEvent", ONLY_TOLD),
             entry("a phase taken out: vxvm-reboot-node, close-gab-ports", "RebootVeto: no reboot with open ports"),
+            entry("a step taken out: close-gab-ports, closeGabPorts", "RebootVeto: no reboot with open ports"),
             entry("a phase taken out: vxvm-reboot-node, reboot-nodes", LESS_IS_DONE),
             entry(
                     "a phase taken out: vxvm-reboot-node, watch-recovery",
