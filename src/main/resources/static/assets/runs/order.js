@@ -18,7 +18,11 @@ export function scopeSentence(series) {
   return `${counted(nodeCount(series), 'node', 'nodes')}, ${pace}, ${series.options.patch ? 'patched first' : 'without patching'}.`;
 }
 
-export function paceSentences({ options: { pauseBetweenMillis, notAfter } }) {
+export function paceSentences(series) {
+  if (isOfSite(series)) {
+    return 'The clusters of a tier run together. A failure stops the run before the next tier.';
+  }
+  const { pauseBetweenMillis, notAfter } = series.options;
   return ['Stops at the first failure.', pauseBetweenMillis > 0 && `Waits ${roughly(pauseBetweenMillis)} between two.`,
     notAfter && `No node starts after ${shortTime(notAfter)}.`].filter(Boolean).join(' ');
 }

@@ -242,12 +242,17 @@ class PlanLists {
     const rows = joinedByNode(steps.filter(step => !isPast(step)));
     const toCome = rows.filter(step => !step.drawn?.status && markOf(step) !== 'removed');
     const count = new Set(toCome.map(step => step.order ?? step)).size;
-    const summary = `${cut?.steps ? 'shown here: ' : ''}${counted(count, 'step', 'steps')}, in this order`;
+    const { series } = this.live;
+    const summary = (cut?.steps ? 'shown here: ' : '')
+      + (isOfSite(series) ? 'cluster by cluster' : `${counted(count, 'step', 'steps')}, in this order`);
     const list = items => element('ol', {}, ...items.map(step => this.step(step)));
-    const content = element('div', {}, rows.length > 0 ? list(rows) : null, past.length === 0 ? null
+    const lists = isOfSite(series)
+      ? byCluster(rows, series).flatMap(({ heading, own }) => [element('p', { class: 'plan-cluster' }, ...heading), list(own)])
+      : [rows.length > 0 ? list(rows) : null];
+    const content = element('div', {}, ...lists, past.length === 0 ? null
       : this.folded(true, `${counted(past.length, 'read-only command', 'read-only commands')} before the approval`,
         list(past)));
-    const isPerNode = hasOrder(this.live.series) && !isOfSite(this.live.series);
+    const isPerNode = hasOrder(series) && !isOfSite(series);
     return this.section('steps', isPerNode ? 'On each node' : 'Plan', [summary], content,
       steps.some(step => step.drawn) ? this.linkToWhole('Show all commands') : null);
   }
@@ -312,6 +317,22 @@ function joinedByNode(steps) {
     rows.set(key, row);
   });
   return [...rows.values()];
+}
+
+// The plan of a site names a node as cluster/node. Under the heading of its cluster, the node is enough.
+function byCluster(rows, { turns }) {
+  const clusterOf = row => row.node.split('/')[0];
+  const short = nodes => nodes.map(name => name.slice(name.indexOf('/') + 1));
+  return [...new Set(rows.map(clusterOf))].map(cluster => {
+    const { tier, runbook } = turns.find(turn => turn.name === cluster) ?? {};
+    const others = turns.filter(turn => turn.tier === tier && turn.name !== cluster).map(turn => turn.name);
+    const together = others.length > 0 ? `, together with ${listed(others, MAX_NAMED_NODES)}` : '';
+    return {
+      heading: [element('strong', { text: cluster }), tier ? small(` ${runbook}, tier ${tier}${together}`) : null],
+      own: rows.filter(row => clusterOf(row) === cluster).map(row =>
+        ({ ...row, nodes: short(row.nodes), drawn: row.drawn && { ...row.drawn, nodes: short(row.drawn.nodes) } })),
+    };
+  });
 }
 
 function editSummary(steps) {

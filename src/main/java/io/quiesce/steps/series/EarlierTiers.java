@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 record EarlierTiers(List<Node> gone, List<Node> own) {
 
     private static final String ON = " on ";
-    private static final String ADVICE = "They go down with an earlier tier.";
+    private static final String ADVICE = "None is needed, because these clients go down with an earlier tier.";
 
     ChildPlan noted(ChildPlan part) {
         List<Finding> onlyNoted = new ArrayList<>();

@@ -49,12 +49,20 @@ final class SitePlan {
         return subject.equals(cluster) ? cluster : cluster + "/" + subject;
     }
 
-    /** Adds the order, and the steps and guests of each cluster, to the view of the site. */
-    static PlanView view(PlanView site, List<ChildPlan> parts, Function<ChildPlan, PlanView> viewOf) {
+    /**
+     * Adds the order, and the steps and guests of each cluster, to the view of the site.
+     *
+     * @param untouched the clusters of the site that have no turn
+     */
+    static PlanView view(
+            PlanView site, List<ChildPlan> parts, List<String> untouched, Function<ChildPlan, PlanView> viewOf) {
         if (parts.isEmpty()) {
             return site;
         }
         List<String> others = new ArrayList<>(List.of(order(parts)));
+        if (!untouched.isEmpty()) {
+            others.add("This run leaves %s untouched.".formatted(Naming.all(untouched)));
+        }
         List<String> from = new ArrayList<>();
         List<PlanView.Guest> guests = new ArrayList<>();
         for (ChildPlan part : parts) {
@@ -81,7 +89,7 @@ final class SitePlan {
                 .values()
                 .stream()
                 .map(tier -> Naming.all(tier) + (tier.size() > 1 ? " together" : ""))
-                .collect(Collectors.joining(", then ", "Order: ", ". A failure stops the run before the next tier."));
+                .collect(Collectors.joining(", then ", "Order: ", "."));
     }
 
     /** The clusters of a tier run together, so their steps count on from the same number. */

@@ -119,7 +119,12 @@ final class SiteTurns {
 
     PlanView view(Lease lease, List<ChildPlan> parts, List<Finding> findings) {
         String title = "%s, %s".formatted(diagrams.of(lease.runId()).name(), lease.cluster());
-        return SitePlan.view(PlanView.of(lease, title, List.of(), findings), parts, this::viewOf);
+        List<String> untouched = inventory.site(lease.cluster()).stream()
+                .flatMap(site -> site.clusters().stream())
+                .filter(name ->
+                        parts.stream().noneMatch(part -> part.turn().name().equals(name)))
+                .toList();
+        return SitePlan.view(PlanView.of(lease, title, List.of(), findings), parts, untouched, this::viewOf);
     }
 
     private PlanView viewOf(ChildPlan part) {
