@@ -70,6 +70,16 @@ class GateRulesTest {
                 .isEqualTo(isSafe ? List.of() : List.of(Rule.FORCE_NOT_CONFIRMED));
     }
 
+    @ParameterizedTest
+    @CsvSource({"End, true", "Clean, true", "Stop, false"})
+    void anAbandonMustNotLeadToAChange(String afterAbandon, boolean isSafe) {
+        String ask = question("Ask", "abandon", "") + flows("Failed", "Ask", afterAbandon);
+        String clean = step("Clean", "cleanUpRun") + flows("Clean", "End");
+
+        assertThat(broken(CHECK + FAILED + STOP + ask + clean + flows("Lease", "Check", "Stop", "End")))
+                .isEqualTo(isSafe ? List.of() : List.of(Rule.FORCE_NOT_CONFIRMED));
+    }
+
     @Test
     void theSharedPhaseIsSafeUntilItsConfirmationIsInvertedOrItsRetryGoesOn() {
         String gate = Xml.call("Check", "run-check", in("nodes", "all") + in("command", "check-disks"));

@@ -6,8 +6,8 @@ import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 
 /**
- * Models a check as a gate. A failed gate marks its path until the check or its box runs again, a person abandons, or
- * two people agree to go on.
+ * Models a check as a gate. A failed gate marks its path until the check or its box runs again, the run is
+ * aborted, or two people agree to go on. One person's abandon does not clear it.
  */
 final class Gates {
 
@@ -38,10 +38,6 @@ final class Gates {
             begun = begun(diagram, task, begun);
         }
         return begun;
-    }
-
-    static Path answered(String choice, Path path) {
-        return choice.equals("abandon") ? cleared(path) : path;
     }
 
     static Path cleared(Path path) {

@@ -171,7 +171,7 @@ public final class PathEffects {
             Path answered = values.pathAfter(task, path, submitted.knowing(Map.of("decision", choice)))
                     .failing(Set.of())
                     .answered(new GivenAnswer(diagram.id(), task.getId(), choice, List.of()));
-            answers.add(afterDecision(question, choice, path, Gates.answered(choice, answered)));
+            answers.add(afterDecision(question, choice, path, answered));
         }
         return answers;
     }

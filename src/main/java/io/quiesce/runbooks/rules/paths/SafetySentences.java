@@ -99,7 +99,7 @@ final class SafetySentences {
         return gate.violation(
                 Rule.FORCE_NOT_CONFIRMED,
                 "After this gate has failed, a run can go on to a change although no two people have agreed.",
-                "Call the phase 'Check, ask if it fails' instead. It leads 'retry' back to the check, and 'skip' to Confirm force.");
+                "Call the phase 'Check, ask if it fails' instead. It leads 'retry' back to the check, and 'skip' to Confirm force. After 'abandon', only clean up.");
     }
 
     static Violation tooEarly(Diagram diagram, FlowNode task, String needed) {
