@@ -107,6 +107,17 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
     }
 
     @Test
+    void noOsdIsStoppedUnlessAHostOfTheBatchNeedsAReboot() {
+        Map<String, Object> ifNeeded = Map.of("node", "ce-1,ce-4", "onlyIfNeeded", true);
+        start(RUNBOOK, ifNeeded).approve().endsAt("End_NoRebootNeeded");
+        assertThat(hosts.changes()).isEmpty();
+
+        hosts.patchByHand("ce-4");
+        start(RUNBOOK, ifNeeded).approve().endsAt("End_HostIsBack");
+        assertThat(hosts.changes("reboot")).containsExactly("ce-4");
+    }
+
+    @Test
     void aChangedPlanNeedsANewApproval() {
         StoryRun run = reboot("ce-4");
         run.asks("Task_ApprovePlan");

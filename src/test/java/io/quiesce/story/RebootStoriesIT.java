@@ -76,6 +76,17 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
     }
 
     @Test
+    void nothingIsStoppedOnAHostThatNeedsNoReboot() {
+        StoryRun run = reboot("onlyIfNeeded");
+        assertThat(run.asks("Task_ApprovePlan").shows("planView").toString()).doesNotContain("rebootIsDue");
+
+        run.approve().endsAt("End_NoRebootNeeded");
+
+        assertThat(hosts.changes()).isEmpty();
+        assertThat(recordOf(run).state()).isEqualTo(NodeReboot.State.NOT_NEEDED);
+    }
+
+    @Test
     void aHostThatNeedsNoRebootGetsNoneAndAnUnknownAnswerIsNoNo() {
         hosts.fault("db-1", Fault.NEEDED_UNKNOWN);
         StoryRun run = reboot("onlyIfNeeded").approve();

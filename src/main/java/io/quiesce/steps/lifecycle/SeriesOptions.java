@@ -94,11 +94,6 @@ public record SeriesOptions(Map<String, String> settings) {
         return RebootOption.PATCH.isOn(settings);
     }
 
-    /** A patch may make a reboot necessary, so with one only the child can tell. */
-    public boolean asksNeededFirst() {
-        return RebootOption.ONLY_IF_NEEDED.isOn(settings) && !patches();
-    }
-
     /** @param start when the run was started; a time of day means its next occurrence */
     public Pace pace(Instant start) {
         return new Pace(

@@ -9,6 +9,7 @@ import io.quiesce.hosts.Reboot;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.steps.support.RebootOption;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /** Asks nodes whether they need a reboot, with the inventory's command. Changes nothing, so a plan may use it. */
@@ -16,8 +17,17 @@ public final class RebootNeeded {
 
     private RebootNeeded() {}
 
+    /** Returns the nodes that say that they need no reboot. One whose answer is unknown is not among them. */
+    public static List<String> notNeeded(StepContext context, List<Target> targets) {
+        Map<Target, Reading<Boolean>> needed = of(context, targets);
+        return targets.stream()
+                .filter(target -> needed.get(target) instanceof Reading.Read<Boolean> answer && !answer.orElseThrow())
+                .map(Target::node)
+                .toList();
+    }
+
     /** Returns an answer for each target. It is not read if the node is silent, or has no such command. */
-    public static Map<Target, Reading<Boolean>> of(StepContext context, Collection<Target> targets) {
+    static Map<Target, Reading<Boolean>> of(StepContext context, Collection<Target> targets) {
         Cluster cluster = context.cluster();
         return targets.isEmpty()
                 ? Map.of()

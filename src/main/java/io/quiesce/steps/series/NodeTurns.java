@@ -1,7 +1,5 @@
 package io.quiesce.steps.series;
 
-import io.quiesce.command.Reading;
-import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.CheckResults;
@@ -14,6 +12,7 @@ import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.reboot.RebootNeeded;
+import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.StackSupport;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ final class NodeTurns {
             return new Listing(order.runbook(), List.of(), List.of(), List.of(obstacle.get()));
         }
         List<String> notNeeded =
-                options.asksNeededFirst() ? notNeeded(context, scope.targets(List.copyOf(names))) : List.of();
+                RebootOption.asksNeededFirst(options.settings()) ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names))) : List.of();
         notNeeded.forEach(names::remove);
         return new Listing(
                 order.runbook(),
@@ -115,17 +114,6 @@ final class NodeTurns {
                     ? Optional.empty()
                     : Optional.of(Finding.blocks(scope.cluster().name(), SeriesCode.NO_BATCH, lacking, fact));
         });
-    }
-
-    /** A node whose answer is unknown stays in the series. Its child asks again, and then asks a person. */
-    private static List<String> notNeeded(StepContext context, List<Target> targets) {
-        Map<Target, Reading<Boolean>> needed = RebootNeeded.of(context, targets);
-        return targets.stream()
-                .filter(target -> Optional.ofNullable(needed.get(target))
-                        .flatMap(Reading::asOptional)
-                        .equals(Optional.of(false)))
-                .map(Target::node)
-                .toList();
     }
 
     private static List<Node> nodes(RunScope scope, Set<String> names) {

@@ -56,6 +56,11 @@ public enum RebootOption {
         return Optional.empty();
     }
 
+    /** Whether nodes can be asked before they are taken out of service. A patch may make a reboot necessary. */
+    public static boolean asksNeededFirst(Map<String, String> settings) {
+        return ONLY_IF_NEEDED.isOn(settings) && !PATCH.isOn(settings);
+    }
+
     public String variable() {
         return variable;
     }

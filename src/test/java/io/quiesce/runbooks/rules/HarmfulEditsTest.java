@@ -64,6 +64,8 @@ class HarmfulEditsTest {
             entry("a condition inverted: ceph-return-host, personDecision == 'yes'", OWN_QUESTION),
             entry("an end that escalates no more: shut-down-hosts, endEvent", ONLY_TOLD),
             entry("an end that escalates no more: reboot-nodes, endEvent", ONLY_TOLD),
+            entry("a condition inverted: hosts-reboot-host, rebootIsDue", LESS_IS_DONE),
+            entry("a condition inverted: ceph-reboot-host, rebootIsDue", LESS_IS_DONE),
             entry("a condition inverted: hosts-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("a condition inverted: ceph-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),

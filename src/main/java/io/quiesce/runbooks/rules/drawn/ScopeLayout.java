@@ -22,6 +22,7 @@ import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /** Works out the {@link Placement} of each node of one scope. Evaluates no condition: every drawn path counts. */
@@ -70,10 +71,22 @@ final class ScopeLayout {
         return graph.into(node).stream()
                 .map(edge -> {
                     BranchCondition before = conditions.getOrDefault(edge.from(), BranchCondition.ALWAYS);
-                    return label(edge).isEmpty() || isApproved(edge) || isOnlyExit(edge) ? before : before.and(edge);
+                    return isCondition(edge) ? before.and(edge) : before;
                 })
                 .reduce((one, other) -> one.or(other, this::isEveryBranch))
                 .orElse(BranchCondition.ALWAYS);
+    }
+
+    private boolean isCondition(Edge edge) {
+        return label(edge).isPresent() && !isApproved(edge) && !isRebootDue(edge) && !isOnlyExit(edge);
+    }
+
+    /** The row of the reboot says so if it depends on a node's answer. Without that option, this edge is always taken. */
+    private boolean isRebootDue(Edge edge) {
+        return expression(edge).equals(Optional.of("${rebootIsDue}"))
+                && graph.into(edge.from()).stream()
+                        .allMatch(in -> in.from() instanceof ServiceTask task
+                                && Diagram.bean(task).equals(Optional.of("askIfRebootIsDue")));
     }
 
     private Optional<String> label(Edge edge) {

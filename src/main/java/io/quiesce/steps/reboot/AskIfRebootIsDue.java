@@ -1,0 +1,60 @@
+package io.quiesce.steps.reboot;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.steps.support.RebootOption;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/** A node whose answer is unknown counts as due. {@link RebootHosts} asks it again, and then asks a person. */
+@Described(
+        name = "Ask whether a reboot is needed",
+        keywords = {"onlyIfNeeded"},
+        text = "Draw it after the approval, so that a node is not taken out of service for nothing.",
+        sets =
+                @Described.Sets(
+                        name = "rebootIsDue",
+                        text = "false if the run has onlyIfNeeded and no patch, and none of its nodes needs a reboot"),
+        raisesStepFailed = false)
+@Component
+final class AskIfRebootIsDue implements Step {
+
+    private final NodeReboots reboots;
+
+    AskIfRebootIsDue(NodeReboots reboots) {
+        this.reboots = reboots;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Map<String, String> settings = context.lease().settings();
+        String named = settings.get(NodeSelector.NODE);
+        if (named == null || !RebootOption.asksNeededFirst(settings)) {
+            return due(true);
+        }
+        List<String> nodes = NodeSelector.namesIn(named);
+        if (!RebootNeeded.notNeeded(context, Target.listOf(context.cluster().name(), nodes))
+                .containsAll(nodes)) {
+            return due(true);
+        }
+        for (String node : nodes) {
+            NodeReboot planned = reboots.current(context.runId(), node, context.workId());
+            reboots.keep(planned.notNeeded(planned.kernelBefore(), planned.bootBefore()));
+            context.note(node + " needs no reboot.");
+        }
+        // a diagram that goes on to the reboot all the same asks afresh
+        reboots.close(context.runId(), nodes, context.workId());
+        return due(false);
+    }
+
+    private static Outcome due(boolean isDue) {
+        return Outcome.done(Map.of("rebootIsDue", isDue));
+    }
+}
