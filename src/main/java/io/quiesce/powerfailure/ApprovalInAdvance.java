@@ -8,7 +8,6 @@ import io.quiesce.runbooks.questions.StandingApproval;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -49,12 +48,6 @@ final class ApprovalInAdvance implements StandingApproval {
     @Override
     public Optional<Grant> covering(String runId) {
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
-    }
-
-    /** Any other task opens, and the engine decides whether the second person may answer it. */
-    @Override
-    public boolean standsFor(List<String> candidateGroups) {
-        return candidateGroups.contains(Approval.APPROVER);
     }
 
     /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.identity.Group;
 import org.springframework.stereotype.Component;
 
 /** Carries out a person's earlier decision under that person's name and current rights. */
@@ -21,7 +20,7 @@ final class OnBehalf {
     }
 
     <T> T of(String person, Supplier<T> act) {
-        return new Respondent(person, groups(person)).acts(identity, act);
+        return Respondent.named(person, identity).acts(identity, act);
     }
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
@@ -39,16 +38,8 @@ final class OnBehalf {
     /** Returns a refusal if the person who approved in advance is no longer an approver; otherwise empty. */
     Optional<String> lacks(Approval approval) {
         String person = String.valueOf(approval.approvedBy());
-        return groups(person).contains(Approval.APPROVER)
+        return Respondent.named(person, identity).groups().contains(Approval.APPROVER)
                 ? Optional.empty()
                 : Optional.of("%s, who approved it in advance, is no approver any more.".formatted(person));
-    }
-
-    /** Queries without authentication, because the visitor of a page may not read other people's groups. */
-    private List<String> groups(String person) {
-        return new Respondent("", List.of())
-                .acts(identity, () -> identity.createGroupQuery().groupMember(person).list().stream()
-                        .map(Group::getId)
-                        .toList());
     }
 }

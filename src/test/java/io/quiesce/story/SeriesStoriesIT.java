@@ -199,6 +199,25 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
+    void aSeriesApprovesNoChildThatItsApproverMayNotApprove() throws IOException {
+        String child = new EditedRunbook(CHILD)
+                .replace("candidateGroups=\"operator,approver\"", "candidateGroups=\"approver\"")
+                .deploy(engine());
+        String series = rolling(child, "standby");
+
+        StoryRun byOperator = start(series).approve();
+        StoryRun.Question asked = child(byOperator, "db-2").asks(APPROVE);
+        assertThat(hosts.changes()).isEmpty();
+        asked.answerAs("approver", "approve");
+        byOperator.endsAt(DONE);
+
+        StoryRun byApprover = start(series);
+        byApprover.asks(APPROVE).answerAs("approver", "approve");
+        byApprover.endsAt(DONE);
+        assertThat(hosts.changes("reboot")).containsExactly("db-2", "db-2");
+    }
+
+    @Test
     void theFirstFailureStopsAndOnlyARetryStartsASecondChild() {
         hosts.fault("db-1", Fault.REFUSES_REBOOT);
         StoryRun run = start(RUNBOOK).approve();

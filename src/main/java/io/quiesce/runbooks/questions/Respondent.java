@@ -6,6 +6,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngineServices;
+import org.camunda.bpm.engine.identity.Group;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 
 /** The person who reads or answers a question, or starts or deletes a run. */
@@ -19,6 +20,13 @@ public record Respondent(String name, Collection<String> groups) {
         }
         List<String> groups = now.getGroupIds() == null ? List.of() : now.getGroupIds();
         return new Respondent(now.getUserId(), new TreeSet<>(groups));
+    }
+
+    /** Returns a person with the groups of now. Queries without authentication, since not everybody may read those. */
+    public static Respondent named(String person, IdentityService identity) {
+        List<Group> groups = new Respondent("", List.of())
+                .acts(identity, () -> identity.createGroupQuery().groupMember(person).list());
+        return new Respondent(person, groups.stream().map(Group::getId).toList());
     }
 
     /** Calls the engine as this person, or without any authentication if the name is empty. */

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.questions;
 
-import java.util.List;
 import java.util.Optional;
 
 /** An approval that a person gave before the run made its plan. It has a rule of its own for what it covers. */
@@ -8,11 +7,6 @@ public interface StandingApproval {
 
     /** Returns empty unless the run's current plan is covered. Runs in the transaction that reaches the approval. */
     Optional<Grant> covering(String runId);
-
-    /** Whether it may take the place of a task that is offered to these groups. */
-    default boolean standsFor(List<String> candidateGroups) {
-        return true;
-    }
 
     /**
      * @param person who gave the approval

@@ -14,6 +14,9 @@ import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.Question;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,6 +30,7 @@ import org.springframework.stereotype.Component;
 public final class StandingApprovals {
 
     private static final String APPROVE = "approve";
+    private static final Set<String> ADMINISTRATORS = Set.of("administrator", Groups.CAMUNDA_ADMIN);
 
     private final ObjectProvider<StandingApproval> approvals;
     private final List<DecisionRule> rules;
@@ -60,12 +64,9 @@ public final class StandingApprovals {
         List<DecisionRule> applying = rules.stream()
                 .filter(rule -> rule.isFor(Question.APPROVE_PLAN, lease.get().runbook()))
                 .toList();
-        List<String> groups = token.getBpmnModelElementInstance() instanceof UserTask task
-                ? task.getCamundaCandidateGroupsList()
-                : List.of();
         Optional<Grant> grant = approvals.stream()
-                .filter(approval -> approval.standsFor(groups))
                 .flatMap(approval -> approval.covering(runId).stream())
+                .filter(granted -> mayAnswer(granted.person(), token))
                 .findFirst()
                 .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));
         grant.ifPresent(granted -> {
@@ -73,6 +74,19 @@ public final class StandingApprovals {
             record(runId, token, granted);
         });
         return grant.isPresent();
+    }
+
+    /** An editor may keep the approval for certain people. A task that names them by an expression opens. */
+    private static boolean mayAnswer(String person, DelegateExecution token) {
+        if (!(token.getBpmnModelElementInstance() instanceof UserTask task)) {
+            return false;
+        }
+        if (person.equals(task.getCamundaAssignee()) || task.getCamundaCandidateUsersList().contains(person)) {
+            return true;
+        }
+        IdentityService identity = token.getProcessEngineServices().getIdentityService();
+        return Respondent.named(person, identity).groups().stream()
+                .anyMatch(group -> ADMINISTRATORS.contains(group) || task.getCamundaCandidateGroupsList().contains(group));
     }
 
     private static boolean allows(DecisionRule rule, String runId) {
