@@ -38,6 +38,9 @@ record PhaseTemplate(
     static final String NAME = "[A-Za-z][A-Za-z0-9_]{0,63}";
     static final String NO_NAME = "is not a name of letters, digits and '_' that begins with a letter";
 
+    /** Any call may name its column on the page of a series. */
+    static final StepInput STAGE = new StepInput("stage", "Stage", "A short label, such as Drain. It becomes a column on the page of a series.", InputKind.TEXT, "Series", false, false, "", "", "", List.of(), false);
+
     private static final String WAITING = "Waiting";
     private static final String SERIES = "roll-nodes";
     private static final String SITE = "run-tiers";
@@ -51,11 +54,11 @@ record PhaseTemplate(
                     List.of("ssh", "shell", "script", "read-only", "retry"),
                     Map.of(),
                     List.of()),
-            onHosts("shut-down-hosts", 1, "hostsOutcome", "shutdown", "power off"),
-            onHosts("switch-on-hosts", 1, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
+            onHosts("shut-down-hosts", 2, "hostsOutcome", "shutdown", "power off"),
+            onHosts("switch-on-hosts", 2, "hostsOutcome", "power on", "boot", "BMC", "IPMI", "Redfish"),
             onHosts("reboot-nodes", 1, "rebootOutcome", "restart", "patch", "update", "kernel"),
-            onHosts("stop-applications", 1, "applicationsOutcome", "halt", "service"),
-            onHosts("start-applications", 1, "applicationsOutcome", "service"),
+            onHosts("stop-applications", 2, "applicationsOutcome", "halt", "service"),
+            onHosts("start-applications", 2, "applicationsOutcome", "service"),
             new PhaseTemplate(
                     "wait-until",
                     3,
@@ -167,7 +170,7 @@ record PhaseTemplate(
                 draft.field(Binding.HANDED_OVER, input.name(), input);
             }
         }
-        return draft.tree();
+        return draft.field(Binding.EXTENSION, STAGE.name(), STAGE).tree();
     }
 
     List<String> outcomes() {

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,10 +125,13 @@ class PublishedTemplatesTest {
                 .isEqualTo(template.path("version").asText());
         Map<JsonNode, String> values = new HashMap<>();
         Setting.of(element).forEach(setting -> values.put(setting.binding().of(setting.name()), setting.value()));
-        // any task or call may name its stage, beside its template
-        values.keySet()
-                .removeIf(binding -> binding.path("type").asText().equals("camunda:property")
-                        && binding.path("name").asText().equals("stage"));
+        // a call may leave its stage out, and a task may have one beside its template
+        JsonNode stage = Binding.EXTENSION.of(PhaseTemplate.STAGE.name());
+        if (element instanceof CallActivity) {
+            values.putIfAbsent(stage, "");
+        } else {
+            values.remove(stage);
+        }
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {
             String value = values.get(property.path("binding"));

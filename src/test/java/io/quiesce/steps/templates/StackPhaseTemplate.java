@@ -76,10 +76,10 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
                         Binding.TAKEN_BACK,
                         setting.name(),
                         PhaseTemplate.outcomeField(setting.value(), "The variable that gateways read."));
-            } else {
+            } else if (!setting.name().equals(PhaseTemplate.STAGE.name())) {
                 draft.fixed(setting.binding(), setting.name(), setting.value());
             }
         }
-        return draft.tree();
+        return draft.field(Binding.EXTENSION, PhaseTemplate.STAGE.name(), PhaseTemplate.STAGE).tree();
     }
 }
