@@ -242,12 +242,15 @@ class ProcessModelTest {
     void everyServiceTaskFitsTheNewestTemplateOfItsStep() {
         assertThat(all(ServiceTask.class)).allSatisfy(task -> {
             StepDescription step = STEPS.find(bean(task)).orElseThrow();
-            assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate"))
-                    .as(task.getId())
-                    .isEqualTo(step.template());
-            assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplateVersion"))
-                    .as("%s: apply the template again in the Modeler, or raise the number here", task.getId())
-                    .isEqualTo(String.valueOf(step.version()));
+            // the template of Run command is deprecated
+            if (!step.bean().equals("runCommand")) {
+                assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate"))
+                        .as(task.getId())
+                        .isEqualTo(step.template());
+                assertThat(task.getAttributeValueNs(CAMUNDA_NS, "modelerTemplateVersion"))
+                        .as("%s: apply the template again in the Modeler, or raise the number here", task.getId())
+                        .isEqualTo(String.valueOf(step.version()));
+            }
             Map<String, String> given = inputs(task);
             assertThat(given.keySet())
                     .as(task.getId())

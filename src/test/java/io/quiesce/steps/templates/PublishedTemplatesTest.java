@@ -104,18 +104,22 @@ class PublishedTemplatesTest {
     void everyShippedTaskAndCallHasItsNewestTemplateApplied() {
         assertThat(ShippedDiagrams.activities()).hasSizeGreaterThan(200).allSatisfy(element -> {
             String id = element.getAttributeValueNs(CAMUNDA_NS, "modelerTemplate");
+            if (id == null && mustNotBeSkipped(element)) {
+                return;
+            }
             assertThat(NEWEST)
                     .as("the template of %s", element.getId())
                     .filteredOn(template ->
-                            id(template).equals(id) && (!template.has("deprecated") || mustNotBeSkipped(element)))
+                            id(template).equals(id) && !template.has("deprecated"))
                     .singleElement()
                     .satisfies(template -> assertFits(element, template));
         });
     }
 
-    /** The phase that supersedes the step <i>Run command</i> offers a skip, which must not lead to a reboot. */
+    /** The phase that supersedes the step <i>Run command</i> offers a skip, which must not lead to a reboot. The step's own template is deprecated. */
     private static boolean mustNotBeSkipped(Activity element) {
-        return element.getModelInstance().getModelElementById("ceph-drain-host") != null;
+        return element.getModelInstance().getModelElementById("ceph-drain-host") != null
+                && "${runCommand}".equals(element.getAttributeValueNs(CAMUNDA_NS, "delegateExpression"));
     }
 
     /** Applying the template again would change nothing, and no field would show an error. */
