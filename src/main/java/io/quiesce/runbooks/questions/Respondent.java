@@ -24,8 +24,9 @@ public record Respondent(String name, Collection<String> groups) {
 
     /** Returns a person with the groups of now. Queries without authentication, since not everybody may read those. */
     public static Respondent named(String person, IdentityService identity) {
-        List<Group> groups = new Respondent("", List.of())
-                .acts(identity, () -> identity.createGroupQuery().groupMember(person).list());
+        List<Group> groups = new Respondent("", List.of()).acts(identity, () -> identity.createGroupQuery()
+                .groupMember(person)
+                .list());
         return new Respondent(person, groups.stream().map(Group::getId).toList());
     }
 

@@ -81,12 +81,14 @@ public final class StandingApprovals {
         if (!(token.getBpmnModelElementInstance() instanceof UserTask task)) {
             return false;
         }
-        if (person.equals(task.getCamundaAssignee()) || task.getCamundaCandidateUsersList().contains(person)) {
+        if (person.equals(task.getCamundaAssignee())
+                || task.getCamundaCandidateUsersList().contains(person)) {
             return true;
         }
         IdentityService identity = token.getProcessEngineServices().getIdentityService();
         return Respondent.named(person, identity).groups().stream()
-                .anyMatch(group -> ADMINISTRATORS.contains(group) || task.getCamundaCandidateGroupsList().contains(group));
+                .anyMatch(group -> ADMINISTRATORS.contains(group)
+                        || task.getCamundaCandidateGroupsList().contains(group));
     }
 
     private static boolean allows(DecisionRule rule, String runId) {

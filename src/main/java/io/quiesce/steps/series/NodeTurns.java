@@ -66,8 +66,9 @@ final class NodeTurns {
         if (obstacle.isPresent()) {
             return new Listing(order.runbook(), List.of(), List.of(), List.of(obstacle.get()));
         }
-        List<String> notNeeded =
-                RebootOption.asksNeededFirst(options.settings()) ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names))) : List.of();
+        List<String> notNeeded = RebootOption.asksNeededFirst(options.settings())
+                ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names)))
+                : List.of();
         notNeeded.forEach(names::remove);
         return new Listing(
                 order.runbook(),

@@ -39,7 +39,19 @@ record PhaseTemplate(
     static final String NO_NAME = "is not a name of letters, digits and '_' that begins with a letter";
 
     /** Any call may name its column on the page of a series. */
-    static final StepInput STAGE = new StepInput("stage", "Stage", "A short label, such as Drain. It becomes a column on the page of a series.", InputKind.TEXT, "Series", false, false, "", "", "", List.of(), false);
+    static final StepInput STAGE = new StepInput(
+            "stage",
+            "Stage",
+            "A short label, such as Drain. It becomes a column on the page of a series.",
+            InputKind.TEXT,
+            "Series",
+            false,
+            false,
+            "",
+            "",
+            "",
+            List.of(),
+            false);
 
     private static final String WAITING = "Waiting";
     private static final String SERIES = "roll-nodes";

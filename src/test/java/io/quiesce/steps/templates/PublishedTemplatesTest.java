@@ -109,8 +109,7 @@ class PublishedTemplatesTest {
             }
             assertThat(NEWEST)
                     .as("the template of %s", element.getId())
-                    .filteredOn(template ->
-                            id(template).equals(id) && !template.has("deprecated"))
+                    .filteredOn(template -> id(template).equals(id) && !template.has("deprecated"))
                     .singleElement()
                     .satisfies(template -> assertFits(element, template));
         });

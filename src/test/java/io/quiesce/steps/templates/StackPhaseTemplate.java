@@ -80,6 +80,7 @@ record StackPhaseTemplate(Category category, String key, int version, String lab
                 draft.fixed(setting.binding(), setting.name(), setting.value());
             }
         }
-        return draft.field(Binding.EXTENSION, PhaseTemplate.STAGE.name(), PhaseTemplate.STAGE).tree();
+        return draft.field(Binding.EXTENSION, PhaseTemplate.STAGE.name(), PhaseTemplate.STAGE)
+                .tree();
     }
 }
