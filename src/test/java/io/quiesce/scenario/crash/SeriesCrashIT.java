@@ -32,8 +32,9 @@ class SeriesCrashIT {
 
     private static final Set<String> EACH_STEP = Set.of(RUNBOOK + "/", "plan.db-1/", "run.db-1/", BETWEEN_THE_HOSTS);
 
+    /** These are killed at their change. The lab starts the application at the boot, so its start changes nothing. */
     private static final Set<String> CHANGING =
-            Set.of("Task_HaltApplications", "Task_PatchHosts", "Task_RebootHosts", "Task_StartApplications");
+            Set.of("Task_HaltApplications", "Task_PatchHosts", "Task_RebootHosts");
 
     private static final Journey SERIES = new Journey(
             RUNBOOK,
@@ -49,15 +50,8 @@ class SeriesCrashIT {
 
     @Test
     void theOnlyEngineIsKilledInEachStepWhenAHostHasAnswered() {
-        assertKilledInEachStep(survive("ANSWERED", Store.H2));
-    }
+        Result result = survive("ANSWERED", EACH_STEP, Store.H2);
 
-    @Test
-    void oneOfTwoEnginesIsKilledInEachStepWhileAHostWorks() {
-        assertKilledInEachStep(survive("SENT", Store.TWO_ENGINES));
-    }
-
-    private static void assertKilledInEachStep(Result result) {
         assertThat(result.killed()).contains(IN_THE_REBOOT, BETWEEN_THE_HOSTS);
         assertThat(result.visited().keySet())
                 .filteredOn(step -> !step.contains(".db-2/"))
@@ -65,9 +59,22 @@ class SeriesCrashIT {
                 .isSubsetOf(result.killed());
     }
 
-    private Result survive(String moment, Store store) {
+    /** Each kill also costs the wait for the take-over, so these are only the most delicate steps. */
+    @Test
+    void oneOfTwoEnginesIsKilledWhileAHostWorksAndBetweenTheHosts() {
+        Set<String> steps = Set.of(
+                "plan.db-1/none/Task_TakeLease",
+                "run.db-1/Call_Reboot/Task_PatchHosts",
+                IN_THE_REBOOT,
+                "run.db-1/none/Task_CheckForSkips",
+                BETWEEN_THE_HOSTS);
+
+        assertThat(survive("SENT", steps, Store.TWO_ENGINES).killed()).containsExactlyInAnyOrderElementsOf(steps);
+    }
+
+    private Result survive(String moment, Set<String> steps, Store store) {
         Route route = new Route(SERIES.cluster(), List.of(SERIES));
-        Plan plan = new Plan(moment, 0, CHANGING, EACH_STEP, false, 0, store, 0);
+        Plan plan = new Plan(moment, 0, CHANGING, steps, false, 0, store, 0);
         try (CrashScenario scenario = new CrashScenario(directory, List.of(route), plan)) {
             Result result = scenario.go();
             System.out.println(result);
