@@ -101,7 +101,7 @@ public final class Timeline {
 
     private boolean stepsAreBusy() {
         List<String> states = jdbc.sql(
-                        "select state from work where state in ('RUNNING', 'ENDED') or (state = 'QUEUED' and due_at <= ?)")
+                        "select state from work where state in ('QUEUED', 'RUNNING', 'ENDED') and (state <> 'QUEUED' or due_at <= ?)")
                 .param(OffsetDateTime.now(clock))
                 .query(String.class)
                 .list();

@@ -4,7 +4,9 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.PlannedChild;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
@@ -41,16 +43,22 @@ final class RunSeries implements Step {
 
     private final SeriesStore store;
     private final Children children;
+    private final ChildRuns childRuns;
+    private final Inventory inventory;
 
-    RunSeries(SeriesStore store, Children children) {
+    RunSeries(SeriesStore store, Children children, ChildRuns childRuns, Inventory inventory) {
         this.store = store;
         this.children = children;
+        this.childRuns = childRuns;
+        this.inventory = inventory;
     }
 
     @Override
     public Outcome run(StepContext context) {
         if (context.round() == 0) {
             context.approvedPlan(SeriesPlan.class);
+        } else if (waitsForItsOnlyChild(context)) {
+            return Outcome.again(POLL);
         }
         Series series = series(context);
         Series.Pause paused = series.paused();
@@ -61,6 +69,12 @@ final class RunSeries implements Step {
             store.goOn(context.runId());
         }
         return move(context, series);
+    }
+
+    /** Most rounds only wait, and need not read every turn. In a site, another child of the tier may still have to start. */
+    private boolean waitsForItsOnlyChild(StepContext context) {
+        return inventory.site(context.lease().cluster()).isEmpty()
+                && !childRuns.activeIds(context.runId()).isEmpty();
     }
 
     private Outcome move(StepContext context, Series series) {

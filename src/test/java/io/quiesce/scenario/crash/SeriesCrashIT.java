@@ -33,8 +33,7 @@ class SeriesCrashIT {
     private static final Set<String> EACH_STEP = Set.of(RUNBOOK + "/", "plan.db-1/", "run.db-1/", BETWEEN_THE_HOSTS);
 
     /** These are killed at their change. The lab starts the application at the boot, so its start changes nothing. */
-    private static final Set<String> CHANGING =
-            Set.of("Task_HaltApplications", "Task_PatchHosts", "Task_RebootHosts");
+    private static final Set<String> CHANGING = Set.of("Task_HaltApplications", "Task_PatchHosts", "Task_RebootHosts");
 
     private static final Journey SERIES = new Journey(
             RUNBOOK,
