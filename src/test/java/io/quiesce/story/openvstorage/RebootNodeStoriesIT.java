@@ -58,8 +58,9 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun run = start(RUNBOOK, Map.of("node", "ovs-m1", "patch", true, "onlyIfNeeded", true));
 
         assertThat(run.asks("Task_ApprovePlan").shows("planView").path("steps"))
-                .map(row -> row.at("/drawn/command")
-                        .asText(row.path("what").asText())
+                .map(row -> row.path("what")
+                        .asText()
+                        .replace("Patch and reboot node: ", "")
                         .split("\\W")[0])
                 .containsExactly("stop", "flush", "patch", "reboot", "check", "start", "wait");
         run.approve().endsAt(BACK);
