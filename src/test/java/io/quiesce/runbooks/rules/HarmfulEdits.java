@@ -208,8 +208,12 @@ public final class HarmfulEdits {
     }
 
     private static Element approved(Sketch sketch, Element gateway) {
+        return branch(sketch, gateway, "'approve'");
+    }
+
+    private static Element branch(Sketch sketch, Element gateway, String condition) {
         return sketch.out(gateway).stream()
-                .filter(flow -> flow.getTextContent().contains("'approve'"))
+                .filter(flow -> flow.getTextContent().contains(condition))
                 .map(sketch::target)
                 .findFirst()
                 .orElseThrow();
@@ -218,8 +222,11 @@ public final class HarmfulEdits {
     private static void behindTheAct(Sketch sketch, Element approval) {
         Element gateway = sketch.next(approval).orElseThrow();
         Element first = approved(sketch, gateway);
-        // renewOldPlan only checks the plan and is not an act
+        // these two steps only read, and are no acts
         Element act = kind(first).equals("renewOldPlan") ? sketch.next(first).orElseThrow() : first;
+        if (kind(act).equals("askIfRebootIsDue")) {
+            act = branch(sketch, sketch.next(act).orElseThrow(), "rebootIsDue");
+        }
         Element behind = sketch.next(act).orElseThrow();
         sketch.in(approval).forEach(flow -> sketch.lead(flow, first));
         sketch.out(act).forEach(flow -> sketch.lead(flow, approval));

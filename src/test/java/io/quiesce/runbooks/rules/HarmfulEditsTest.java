@@ -66,6 +66,10 @@ class HarmfulEditsTest {
             entry("an end that escalates no more: reboot-nodes, endEvent", ONLY_TOLD),
             entry("a condition inverted: hosts-reboot-host, rebootIsDue", LESS_IS_DONE),
             entry("a condition inverted: ceph-reboot-host, rebootIsDue", LESS_IS_DONE),
+            entry("a condition inverted: open-vstorage-reboot-node, rebootIsDue", LESS_IS_DONE),
+            entry(
+                    "a second approval whose answer is ignored: hosts-reboot-host, run-check",
+                    "nothing acts behind the last health check; before the first, the edit is refused"),
             entry("a condition inverted: hosts-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("a condition inverted: ceph-reboot-host, stepsSkipped", ONLY_TOLD),
             entry("an end that escalates no more: start-applications, endEvent", ONLY_TOLD),

@@ -54,6 +54,13 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void noGuestIsStoppedOnANodeThatNeedsNoReboot() {
+        start(RUNBOOK, Map.of("node", "ovs-m1", "onlyIfNeeded", true)).approve().endsAt("End_NoRebootNeeded");
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
     void aMasterIsDrainedPatchedAndRebootedAndLeavesNothingForARestart() {
         StoryRun run = start(RUNBOOK, Map.of("node", "ovs-m1", "patch", true, "onlyIfNeeded", true));
 
