@@ -108,6 +108,8 @@ class ShippedDifferencesTest {
     @ValueSource(strings = {"ceph-shutdown", "ceph-restart", "ceph-stop-host", "ceph-start-host"})
     void aShippedRunbookHasNoMarksHoweverItIsLaidOutOrLabelled(String runbook) {
         Compared plan = edited(runbook, runbook + ".bpmn", text -> text.replace(" x=\"", " x=\"1")
+                .replaceAll(
+                        "<camunda:properties>\\s*<camunda:property name=\"stage\"[^>]*>\\s*</camunda:properties>", "")
                 .replace("name=\"Lock cluster\"", "name=\"Take lease\""));
 
         assertThat(plan.rows()).extracting(DrawnRow::kind).contains(StepKind.change);

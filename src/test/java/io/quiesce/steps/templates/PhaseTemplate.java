@@ -188,7 +188,7 @@ record PhaseTemplate(
     List<String> outcomes() {
         return diagram().getModelElementsByType(CamundaProperty.class).stream()
                 .map(CamundaProperty::getCamundaValue)
-                .filter(value -> value.startsWith("outcome="))
+                .filter(value -> value != null && value.startsWith("outcome="))
                 .map(value -> value.substring("outcome=".length()))
                 .distinct()
                 .toList();

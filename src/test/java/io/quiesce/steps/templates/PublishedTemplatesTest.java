@@ -128,12 +128,9 @@ class PublishedTemplatesTest {
                 .isEqualTo(template.path("version").asText());
         Map<JsonNode, String> values = new HashMap<>();
         Setting.of(element).forEach(setting -> values.put(setting.binding().of(setting.name()), setting.value()));
-        // a call may leave its stage out, and a task may have one beside its template
-        JsonNode stage = Binding.EXTENSION.of(PhaseTemplate.STAGE.name());
-        if (element instanceof CallActivity) {
-            values.putIfAbsent(stage, "");
-        } else {
-            values.remove(stage);
+        // a task may name its stage beside its template
+        if (!(element instanceof CallActivity)) {
+            values.remove(Binding.EXTENSION.of(PhaseTemplate.STAGE.name()));
         }
         assertThat(values.keySet()).as(element.getId()).hasSameElementsAs(template.findValues("binding"));
         for (JsonNode property : template.path("properties")) {

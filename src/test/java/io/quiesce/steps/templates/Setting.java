@@ -42,7 +42,7 @@ record Setting(Binding binding, String name, String value) {
                 case "inputOutput", "properties" -> collect(xml, settings);
                 case "inputParameter" -> settings.add(new Setting(Binding.INPUT, name, xml.getTextContent()));
                 case "outputParameter" -> settings.add(new Setting(Binding.OUTPUT, xml.getTextContent(), name));
-                case "property" -> settings.add(new Setting(Binding.EXTENSION, name, xml.getAttribute("value")));
+                case "property" -> settings.add(new Setting(Binding.EXTENSION, name, orEmpty(xml, "value")));
                 case "in" -> settings.add(inMapping(xml));
                 case "out" ->
                     settings.add(new Setting(Binding.TAKEN_BACK, xml.getAttribute("source"), orEmpty(xml, "target")));

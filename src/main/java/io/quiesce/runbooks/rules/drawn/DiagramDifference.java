@@ -86,8 +86,7 @@ public record DiagramDifference(
 
     private static List<Object> canonical(List<Element> elements, Set<String> inferred) {
         return elements.stream()
-                .filter(element ->
-                        !(element.getLocalName().equals("property") && inferred.contains(element.getAttribute("name"))))
+                .filter(element -> counts(element, inferred))
                 .<Object>map(element -> List.of(
                         element.getLocalName(),
                         attributes(element),
@@ -95,6 +94,16 @@ public record DiagramDifference(
                                 ? element.getTextContent().strip()
                                 : canonical(children(element), inferred)))
                 .toList();
+    }
+
+    /** A stage is only a label. The template of a call writes one, even if it is empty. */
+    private static boolean counts(Element element, Set<String> inferred) {
+        String name = element.getAttribute("name");
+        return switch (element.getLocalName()) {
+            case "property" -> !name.equals("stage") && !inferred.contains(name);
+            case "properties" -> children(element).stream().anyMatch(child -> counts(child, inferred));
+            default -> true;
+        };
     }
 
     private static List<Element> children(Element element) {
