@@ -43,6 +43,9 @@ export function seriesLines({ run, series }) {
     forecast?.unreached > 0
       && [strong(`${forecast.unreached} may be left:`), ` no node starts after ${shortTime(options.notAfter)}.`],
   ];
+  // Somebody may cut the power once a site is done.
+  const { untouched } = series;
+  lines.push(untouched.length > 0 && [strong(`This run ${run.ended ? 'left' : 'leaves'} ${listed(untouched, MAX_NAMED_NODES)} untouched.`)]);
   return lines.filter(Boolean).map(parts => element('p', {}, ...parts));
 }
 
@@ -123,7 +126,7 @@ export class SeriesPanel {
     const head = (text, className) => element('th', { scope: 'col', class: className, text });
     fillIfChanged(this.head.rows[0], [stages, hasRacks], () => [hasRacks && head(this.ofSite ? 'Tier' : 'Rack'),
       head(this.ofSite ? 'Cluster' : 'Node'),
-      ...(stages.length > 0 ? stages : ['State']).map(label => head(label, 'q-stage')),
+      ...(stages.length > 0 ? stages.map(label => head(label, 'q-stage')) : [head('State')]),
       head(this.ofSite ? 'Runbook' : 'Kernel, before \u2192 after'), head('Time', 'q-turn-end')].filter(Boolean));
     const anchor = turns.findIndex(turn => ['RUNNING', 'FAILED'].includes(turn.state));
     const next = this.live.run.ended ? null : turns.find(turn => turn.state === 'WAITING');

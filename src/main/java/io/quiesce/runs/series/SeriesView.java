@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausesNext whether it will pause before it begins another turn
  * @param restsUntil when the wait between two turns is over; null unless it is in one
  * @param forecast null before a turn is done, and once the run has ended
+ * @param untouched the clusters of a site that have no turn
  * @param current null unless a child is at work; of several, one that needs a person
  * @param running all children at work; only a site has more than one
  * @param children all runs that have worked on a node, the earliest first; a turn that was retried has several
@@ -33,6 +34,7 @@ public record SeriesView(
         @Nullable Forecast forecast,
         List<String> stages,
         List<TurnRow> turns,
+        List<String> untouched,
         @Nullable CurrentChild current,
         List<CurrentChild> running,
         List<Child> children,

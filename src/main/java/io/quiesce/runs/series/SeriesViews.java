@@ -114,6 +114,7 @@ public final class SeriesViews {
                 isActive && !series.ofSite() ? Forecast.of(series, now).orElse(null) : null,
                 stages.columns(),
                 rows(series, stages, known, current.map(Found::stage).orElse(0)),
+                untouched(series),
                 current.map(Found::child).orElse(null),
                 running.stream().map(Found::child).toList(),
                 started.stream()
@@ -123,6 +124,14 @@ public final class SeriesViews {
                 changes.stream().limit(LATEST_CHANGES).toList(),
                 changes.size(),
                 evidence.decisionsOfChildren(series.runId(), decisions, stages::name));
+    }
+
+    private List<String> untouched(Series series) {
+        return inventory.site(series.cluster()).stream()
+                .flatMap(site -> site.clusters().stream())
+                .filter(name ->
+                        series.turns().stream().noneMatch(turn -> turn.name().equals(name)))
+                .toList();
     }
 
     private boolean patches(ChildRun child) {

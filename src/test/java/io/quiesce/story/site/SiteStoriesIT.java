@@ -48,7 +48,10 @@ class SiteStoriesIT extends SiteStory {
         assertThat(lockedClusters()).isEmpty();
         assertThat(down.page("live").at("/series/turns").findValuesAsText("tier"))
                 .containsExactly("1", "2", "2");
-        assertThat(page("/")).contains("Site is shut down as planned", "Ceph cluster is off");
+        assertThat(down.page("live").at("/series/untouched")).hasToString("[\"vx\"]");
+        assertThat(page("/"))
+                .contains("Site is shut down as planned", "Ceph cluster is off")
+                .containsPattern("q-button-next\"[^>]*/start/site-restart");
 
         StoryRun up = down.next(RESTART);
         up.findings().assertHas(SiteCode.STAYS_AS_IT_IS, "vxvm-restart");
