@@ -29,9 +29,6 @@ record Setting(Binding binding, String name, String value) {
         if (element.getExtensionElements() != null) {
             collect(element.getExtensionElements().getDomElement(), settings);
         }
-        // a stage belongs to the diagram, and no template writes it
-        settings.removeIf(setting ->
-                setting.binding() == Binding.EXTENSION && setting.name().equals("stage"));
         return settings;
     }
 
