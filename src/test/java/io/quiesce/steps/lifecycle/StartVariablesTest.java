@@ -122,8 +122,8 @@ class StartVariablesTest {
             }
         }
 
-        // these two stacks have no Java, and the generic runbook has no stack
-        startable.removeIf(runbook -> runbook.matches("(ceph|hosts|generic)-.*"));
+        // these two stacks have no Java, and the generic runbook and those of sites have no stack
+        startable.removeIf(runbook -> runbook.matches("(ceph|hosts|generic|site)-.*"));
         assertThat(RUNBOOKS.ids()).isEqualTo(startable).isNotEmpty();
     }
 
