@@ -85,6 +85,11 @@ public final class HeldActs {
         return Optional.of(new ConnectionLost(Reading.endingText(arrival), Output.EMPTY, Output.EMPTY));
     }
 
+    void release(StepContext context, Target target, String job) {
+        String sql = "update command set held = false where root_id = :root and node = :node and job = :job";
+        transcript.write(() -> statement(sql, context, target, job).update());
+    }
+
     /** Whether the copy that {@link #awaitEarlier} follows has this line. The values in a job's line can change. */
     public boolean earlierHasLine(StepContext context, Target target, String job, String line) {
         return earlierCopy(context, target, job, Duration.ofSeconds(1))

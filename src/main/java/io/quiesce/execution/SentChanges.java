@@ -68,6 +68,11 @@ public final class SentChanges {
         return held.run(context, target, change.id(), change);
     }
 
+    /** Records that the change is over although its answer was lost, so that its job directory is removed as usual. */
+    public void release(StepContext context, Target target, Command change) {
+        held.release(context, target, change.id());
+    }
+
     private List<Recorded> recorded(StepContext context, Target target, Command change) {
         return jdbc.sql(SENT_BY_WORK)
                 .param("root", context.runId())

@@ -231,8 +231,8 @@ final class RebootHosts implements Step {
             NodeReboot before = rebootOf(target);
             boots.accept(context.runId(), new SeenMachine(machineOf(target), boot.id()));
             keep(target, before.rebooted(boot.kernel(), boot.id()));
-            // a command whose answer went down with the node is held, and would keep its directory until the run ends
-            context.runner().forget(target, command(target).id());
+            // a command whose answer went down with the node is held, and would keep its directory beyond the step
+            changes.release(context, target, command(target));
             context.note("%s has rebooted. Kernel before: %s, now: %s."
                     .formatted(target.node(), before.kernelBefore(), boot.kernel()));
         }

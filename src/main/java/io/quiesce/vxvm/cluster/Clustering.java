@@ -130,7 +130,7 @@ public final class Clustering {
         };
     }
 
-    /** Makes the next {@link #join} send a new request, after the members rejected the node for a temporary reason. */
+    /** Removes the request's job directory, so that a further {@link #join} would send a new request. */
     public void forgetJoin(Target on) {
         runner.forget(on, JOIN);
     }

@@ -82,6 +82,8 @@ final class JoinCluster implements Step {
         Map<String, Reading<Member>> others = round.members().probeEach(plan.cluster(), plan.members());
         JoinVerdict verdict = JoinProof.of(plan.host(), own, others, plan.reasonBefore());
         if (!(verdict instanceof NotJoined notJoined)) {
+            // a long act outlives its step, so nothing else removes its job directory
+            new Clustering(round.runner()).forgetJoin(round.node());
             return finish(context, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {
