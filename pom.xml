@@ -35,7 +35,9 @@
     <java.version>17</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <camunda.version>7.24.0</camunda.version>
-    <sshj.version>0.40.0</sshj.version>
+    <sshj.version>0.41.2</sshj.version>
+    <picocli.version>4.7.7</picocli.version>
+    <springdoc.version>2.8.17</springdoc.version>
     <mina-sshd.version>2.19.0</mina-sshd.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- newer than what Spring Boot brings, since those have published faults -->
@@ -43,8 +45,10 @@
     <jackson-bom.version>2.21.10</jackson-bom.version>
     <jackson-modules.version>2.21.9</jackson-modules.version>
     <postgresql.version>42.7.13</postgresql.version>
-    <commons-lang3.version>3.18.0</commons-lang3.version>
+    <commons-lang3.version>3.20.0</commons-lang3.version>
     <logback.version>1.5.36</logback.version>
+    <!-- as springdoc asks for -->
+    <snakeyaml.version>2.6</snakeyaml.version>
     <commons-csv.version>1.14.0</commons-csv.version>
     <jspecify.version>1.0.0</jspecify.version>
     <error-prone.version>2.42.0</error-prone.version>
@@ -202,6 +206,18 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
+    </dependency>
+    <!-- the command line: parsing, help and Bash completion from one description -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
+    <!-- the OpenAPI description, made from the controllers so that it cannot drift from them -->
+    <dependency>
+      <groupId>org.springdoc</groupId>
+      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+      <version>${springdoc.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
