@@ -306,6 +306,11 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "who only watches must not be able to change anything"),
                 new Knowledge(
+                        "cli",
+                        List.of("command", "inventory"),
+                        List.of("picocli..", JACKSON),
+                        "it runs without a server, and reaches a running one only by its API"),
+                new Knowledge(
                         "lab",
                         List.of(),
                         List.of(

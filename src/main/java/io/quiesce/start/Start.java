@@ -1,5 +1,6 @@
 package io.quiesce.start;
 
+import io.quiesce.cli.Console;
 import io.quiesce.lab.LabMain;
 import io.quiesce.lab.state.LabFailure;
 import java.time.ZoneId;
@@ -26,6 +27,14 @@ public final class Start {
         if (args.length > 0 && args[0].equals("lab")) {
             lab(Arrays.copyOfRange(args, 1, args.length));
             return;
+        }
+        if (args.length > 0
+                && (Commands.names().contains(args[0])
+                        || Set.of("--help", "--version").contains(args[0]))) {
+            // without Spring, the libraries would log every detail to standard output
+            System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+            System.setProperty("slf4j.internal.verbosity", "WARN");
+            System.exit(Commands.run(Console.ofProcess(), args));
         }
         SpringApplication spring = new SpringApplication(application);
         // the log's date format needs the zone before any bean exists

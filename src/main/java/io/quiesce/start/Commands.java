@@ -1,0 +1,38 @@
+package io.quiesce.start;
+
+import io.quiesce.cli.Cli;
+import io.quiesce.cli.Console;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The commands of the command line, in the order of the help. Only the one that is called is loaded. */
+public final class Commands {
+
+    private static final Map<String, Supplier<Class<?>>> BY_NAME = new LinkedHashMap<>();
+
+    static {
+        // without a server
+
+        // with a server
+    }
+
+    private Commands() {}
+
+    static Set<String> names() {
+        return BY_NAME.keySet();
+    }
+
+    /** Returns the exit code. */
+    public static int run(Console console, String... args) {
+        Supplier<Class<?>> called = args.length == 0 ? null : BY_NAME.get(args[0]);
+        return (called == null ? all(console) : new Cli(console, List.of(called.get()))).run(args);
+    }
+
+    static Cli all(Console console) {
+        return new Cli(
+                console, BY_NAME.values().stream().<Class<?>>map(Supplier::get).toList());
+    }
+}
