@@ -54,6 +54,11 @@ class PackageRulesTest {
         return Stream.of(
                 new Knowledge("basics", List.of(), List.of(JACKSON), "every package may use it"),
                 new Knowledge(
+                        "api",
+                        List.of(),
+                        List.of("io.swagger.v3.oas.annotations.."),
+                        "the command line shares it with the server, and starts no Spring"),
+                new Knowledge(
                         "database",
                         List.of(),
                         List.of(

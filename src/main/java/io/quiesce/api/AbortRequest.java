@@ -1,0 +1,3 @@
+package io.quiesce.api;
+
+public record AbortRequest(String reason) {}
