@@ -79,13 +79,18 @@ class PackageRulesTest {
                         List.of("org.yaml.snakeyaml..", "org.springframework.scheduling.support"),
                         "what exists does not depend on how it is reached; it reads its file itself to name line and path"),
                 new Knowledge(
+                        "secrets",
+                        List.of("command", "inventory"),
+                        List.of(),
+                        "the command line fetches secrets too, and nothing here may store or log one"),
+                new Knowledge(
                         "plan",
                         List.of(),
                         List.of(),
                         "what was found and what is going to be done is said alike for every stack"),
                 new Knowledge(
                         "ssh",
-                        List.of("command", "inventory"),
+                        List.of("command", "inventory", "secrets"),
                         List.of("net.schmizz..", "com.hierynomus..", "org.slf4j.."),
                         "the wire must not know the engine, the database or the web"),
                 new Knowledge(
@@ -105,7 +110,7 @@ class PackageRulesTest {
                         "what an operator asks of a stack is told from outputs alone, so it is tested without an engine"),
                 new Knowledge(
                         "power",
-                        List.of("command", "inventory"),
+                        List.of("command", "inventory", "secrets"),
                         List.of(JACKSON),
                         "switching power is a verb on a node, whoever asks for it"),
                 new Knowledge(

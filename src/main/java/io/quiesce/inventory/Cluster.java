@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param applications programs that use the storage and that no cluster monitor manages, in halting order
  * @param facts named values for this cluster's runbooks; each name has one or more values
  * @param battery how long the cluster has for a shutdown when the power fails
+ * @param secrets where the secrets for this cluster's commands are, by their names in upper case
  */
 public record Cluster(
         String name,
@@ -21,7 +22,8 @@ public record Cluster(
         List<Application> applications,
         Map<String, List<String>> facts,
         Schedule schedule,
-        Optional<Duration> battery) {
+        Optional<Duration> battery,
+        Map<String, SecretSource> secrets) {
 
     public Cluster {
         Names.require("cluster", name);
@@ -29,6 +31,20 @@ public record Cluster(
         vpools = List.copyOf(vpools);
         applications = List.copyOf(applications);
         facts = Map.copyOf(facts);
+        secrets = Map.copyOf(secrets);
+    }
+
+    /** A cluster without secrets. */
+    public Cluster(
+            String name,
+            Stack stack,
+            List<Node> nodes,
+            List<VPool> vpools,
+            List<Application> applications,
+            Map<String, List<String>> facts,
+            Schedule schedule,
+            Optional<Duration> battery) {
+        this(name, stack, nodes, vpools, applications, facts, schedule, battery, Map.of());
     }
 
     /** A cluster without a schedule and a battery time. */

@@ -10,6 +10,7 @@ import io.quiesce.command.Output;
 import io.quiesce.command.Sends;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.PowerControl.Ipmi;
+import io.quiesce.secrets.SecretFetcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,14 +43,14 @@ final class IpmiController implements PowerDriver {
     private static final Duration MAX_REFUSAL = Duration.ofSeconds(10);
 
     private final Ipmi control;
-    private final Map<String, String> environment;
+    private final SecretFetcher secrets;
     private final Ipmitool ipmitool;
     private final LongSupplier nanoTime;
 
     /** @param nanoTime the clock, in nanoseconds, that measures how long {@code ipmitool} takes */
-    IpmiController(Ipmi control, Map<String, String> environment, Ipmitool ipmitool, LongSupplier nanoTime) {
+    IpmiController(Ipmi control, SecretFetcher secrets, Ipmitool ipmitool, LongSupplier nanoTime) {
         this.control = control;
-        this.environment = environment;
+        this.secrets = secrets;
         this.ipmitool = ipmitool;
         this.nanoTime = nanoTime;
     }
@@ -57,7 +58,7 @@ final class IpmiController implements PowerDriver {
     @Override
     public CommandResult ask(PowerRequest request, String id, Duration limit) {
         try {
-            Secret password = Secret.read(control.password(), environment);
+            Secret password = Secret.read(control.password(), secrets);
             long begin = nanoTime.getAsLong();
             CommandResult result = ipmitool.run(id, arguments(request), password, limit);
             Duration took = Duration.ofNanos(nanoTime.getAsLong() - begin);

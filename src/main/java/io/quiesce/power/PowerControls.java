@@ -6,6 +6,7 @@ import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.PowerControl.WakeOnLan;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.secrets.SecretFetcher;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +22,7 @@ public final class PowerControls {
     private static final Duration REQUEST = Duration.ofSeconds(10);
     private static final String IPMITOOL = "ipmitool";
 
-    private final Map<String, String> environment;
+    private final SecretFetcher secrets;
     private final ManagementHosts hosts;
     private final Duration connect;
     private final Duration request;
@@ -55,7 +56,7 @@ public final class PowerControls {
             Duration request,
             String ipmitool,
             BooleanSupplier mayAct) {
-        this.environment = Map.copyOf(environment);
+        this.secrets = new SecretFetcher(environment);
         this.hosts = hosts;
         this.connect = connect;
         this.request = request;
@@ -66,10 +67,10 @@ public final class PowerControls {
     PowerDriver control(Node node) {
         PowerControl power = node.power().orElseGet(PowerControl.PowerButton::new);
         if (power instanceof Redfish redfish) {
-            return new RedfishSystem(redfish, environment, client(redfish.certificate()), request, mayAct);
+            return new RedfishSystem(redfish, secrets, client(redfish.certificate()), request, mayAct);
         }
         if (power instanceof Ipmi ipmi) {
-            return unlessOvertaken(new IpmiController(ipmi, environment, ipmitool(ipmi, node.ssh()), System::nanoTime));
+            return unlessOvertaken(new IpmiController(ipmi, secrets, ipmitool(ipmi, node.ssh()), System::nanoTime));
         }
         if (power instanceof WakeOnLan packet) {
             return unlessOvertaken(new MagicPacket(packet));

@@ -7,13 +7,13 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.Sends;
 import io.quiesce.inventory.PowerControl.Redfish;
+import io.quiesce.secrets.SecretFetcher;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -32,19 +32,14 @@ final class RedfishSystem implements PowerDriver {
     private static final String SYSTEMS = "/redfish/v1/Systems";
 
     private final Redfish control;
-    private final Map<String, String> environment;
+    private final SecretFetcher secrets;
     private final HttpClient client;
     private final Duration timeout;
     private final BooleanSupplier mayAct;
 
-    RedfishSystem(
-            Redfish control,
-            Map<String, String> environment,
-            HttpClient client,
-            Duration timeout,
-            BooleanSupplier mayAct) {
+    RedfishSystem(Redfish control, SecretFetcher secrets, HttpClient client, Duration timeout, BooleanSupplier mayAct) {
         this.control = control;
-        this.environment = environment;
+        this.secrets = secrets;
         this.client = client;
         this.timeout = timeout;
         this.mayAct = mayAct;
@@ -53,7 +48,7 @@ final class RedfishSystem implements PowerDriver {
     @Override
     public CommandResult ask(PowerRequest request, String id, Duration limit) {
         try {
-            Secret password = Secret.read(control.password(), environment);
+            Secret password = Secret.read(control.password(), secrets);
             try (RedfishService service = new RedfishService(control, password, client, timeout, limit)) {
                 if (!request.isRead()) {
                     return act(service, request);

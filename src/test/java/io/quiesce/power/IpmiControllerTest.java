@@ -13,6 +13,7 @@ import io.quiesce.command.Output;
 import io.quiesce.inventory.IpmiPrivilege;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.SecretSource;
+import io.quiesce.secrets.SecretFetcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,7 +180,7 @@ class IpmiControllerTest {
 
     @Test
     void asksNobodyWithoutAPassword() {
-        IpmiController controller = new IpmiController(control(), Map.of(), never(), () -> 0);
+        IpmiController controller = new IpmiController(control(), new SecretFetcher(Map.of()), never(), () -> 0);
 
         assertThat(controller.ask(PowerRequest.ON, "a", MOMENT)).isInstanceOfSatisfying(NotStarted.class, it -> {
             assertThat(it.reason()).isEqualTo(Reason.LOGIN_REFUSED);
@@ -209,7 +210,7 @@ class IpmiControllerTest {
                 return "the host mgmt";
             }
         };
-        return new IpmiController(control(), Map.of("BMC", "s3cret"), ipmitool, now::get)
+        return new IpmiController(control(), new SecretFetcher(Map.of("BMC", "s3cret")), ipmitool, now::get)
                 .ask(request, "a", Duration.ofSeconds(60));
     }
 
@@ -234,7 +235,8 @@ class IpmiControllerTest {
             return exited("ipmi-status-on");
         };
 
-        new IpmiController(control, Map.of("BMC", "s3cret"), recording, () -> 0).ask(PowerRequest.STATE, "a", MOMENT);
+        new IpmiController(control, new SecretFetcher(Map.of("BMC", "s3cret")), recording, () -> 0)
+                .ask(PowerRequest.STATE, "a", MOMENT);
 
         // ADMINISTRATOR is the default of ipmitool, so it is not passed
         assertThat(String.join(" ", sent).contains("-L " + privilege))

@@ -14,6 +14,7 @@ import io.quiesce.power.PowerState.Off;
 import io.quiesce.power.PowerState.On;
 import io.quiesce.power.PowerState.PowerUnknown;
 import io.quiesce.power.PowerState.Towards;
+import io.quiesce.secrets.SecretFetcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -309,7 +310,7 @@ class PowerControlsTest {
 
     @Test
     void aSecretPrintsAsStars() throws Exception {
-        Secret secret = Secret.read(new SecretSource.SecretVariable("BMC"), Map.of("BMC", "s3cret"));
+        Secret secret = Secret.read(new SecretSource.SecretVariable("BMC"), new SecretFetcher(Map.of("BMC", "s3cret")));
 
         assertThat(secret).hasToString("****");
     }

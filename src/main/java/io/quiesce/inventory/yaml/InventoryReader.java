@@ -38,7 +38,7 @@ final class InventoryReader {
     static final String UNREAD = "unread";
 
     private static final String[] CLUSTER_KEYS = {
-        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot", "battery"
+        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot", "battery", "secrets"
     };
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot"
@@ -104,7 +104,8 @@ final class InventoryReader {
                 applications,
                 facts,
                 schedule,
-                SiteReader.battery(fields));
+                SiteReader.battery(fields),
+                SecretReader.ofCluster(fields, grammar));
     }
 
     /** Accepts any stack name, except a misspelt known one or one whose runbook ids could match another stack. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
@@ -27,8 +26,6 @@ final class PowerReader {
     private static final String ONE_KIND = "exactly one of " + String.join(", ", KINDS);
     private static final String URL =
             "https://host or https://host:port without user and password (http only for the own machine)";
-    private static final String VARIABLE = "the name of an environment variable";
-    private static final Pattern VARIABLE_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
 
     /** Every current controller offers cipher suite 17; old ones use 3. */
     private static final int DEFAULT_CIPHER_SUITE = 17;
@@ -71,10 +68,10 @@ final class PowerReader {
     }
 
     private Optional<PowerControl> redfish(Branch at) {
-        Fields fields = at.fields("url", "user", "password-file", "password-env", "system", "certificate", "auth");
+        Fields fields = at.fields(SecretReader.withKeys("password", "url", "user", "system", "certificate", "auth"));
         Optional<URI> url = fields.require("url", URL).flatMap(PowerReader::url);
         Optional<String> user = user(fields);
-        Optional<SecretSource> password = password(fields);
+        Optional<SecretSource> password = SecretReader.required(fields, "password", grammar);
         Optional<String> system = fields.get("system").flatMap(it -> it.text("the id of a system"));
         Optional<Path> certificate = fields.get("certificate").map(it -> SshLevel.file(it, grammar));
         RedfishLogin login = choice(fields, "auth", RedfishLogin.BASIC);
@@ -86,10 +83,10 @@ final class PowerReader {
 
     private Optional<PowerControl> ipmi(Branch at) {
         Fields fields =
-                at.fields("address", "user", "password-file", "password-env", "cipher-suite", "privilege", "through");
+                at.fields(SecretReader.withKeys("password", "address", "user", "cipher-suite", "privilege", "through"));
         Optional<String> address = fields.readRequired("address", Grammar.ADDRESS, Grammar::address);
         Optional<String> user = user(fields);
-        Optional<SecretSource> password = password(fields);
+        Optional<SecretSource> password = SecretReader.required(fields, "password", grammar);
         int cipherSuite =
                 fields.get("cipher-suite").flatMap(it -> it.number(0, 17)).orElse(DEFAULT_CIPHER_SUITE);
         IpmiPrivilege privilege = choice(fields, "privilege", IpmiPrivilege.ADMINISTRATOR);
@@ -122,21 +119,6 @@ final class PowerReader {
 
     private static Optional<String> user(Fields fields) {
         return fields.readRequired("user", Grammar.USER, Grammar::user);
-    }
-
-    private Optional<SecretSource> password(Fields fields) {
-        Optional<Branch> file = fields.get("password-file");
-        Optional<Branch> variable = fields.get("password-env");
-        if (file.isPresent() == variable.isPresent()) {
-            String value = file.isPresent() ? "password-file and password-env" : "no password";
-            fields.owner().wrong(value, "one of password-file and password-env");
-        }
-        Optional<SecretSource> fromFile =
-                file.map(it -> SshLevel.file(it, grammar)).map(SecretSource.SecretFile::new);
-        Optional<SecretSource> fromVariable = variable.flatMap(
-                        it -> it.text(VARIABLE, VARIABLE_NAME.asMatchPredicate()))
-                .map(SecretSource.SecretVariable::new);
-        return fromFile.or(() -> fromVariable);
     }
 
     private static Optional<URI> url(Branch at) {

@@ -188,11 +188,10 @@ class InventoryFaultsTest extends InventoryFolder {
         assertThat(fault.expected()).contains("also at quiesce.clusters[0].nodes[0]");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"password-file: none", "password-file: a, certificate: none"})
-    void refusesASecretOrACertificateThatIsNotThere(String files) {
-        FaultInInventory fault =
-                faultOfNodeWith("power: { redfish: { url: 'https://bmc', user: adm, " + files + " } }");
+    @Test
+    void refusesACertificateThatIsNotThereButNotAPasswordFile() {
+        FaultInInventory fault = faultOfNodeWith(
+                "power: { redfish: { url: 'https://bmc', user: adm, password-file: absent, certificate: none } }");
 
         assertThat(fault.value()).isEqualTo("'" + folder.resolve("none") + "'");
         assertThat(fault.line()).hasValue(6);

@@ -1,0 +1,154 @@
+package io.quiesce.secrets;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Replaces secrets in text by asterisks. Thread-safe.
+ *
+ * <p>White space, quotes and backslashes are ignored in both secret and text. So a secret is found when it is wrapped
+ * over lines, or quoted for JSON or a shell any number of times. The text keeps its line breaks.
+ */
+public final class SecretMask {
+
+    /** Every secret that this process has fetched. It is static, because the log is. */
+    public static final SecretMask KNOWN = new SecretMask();
+
+    public static final String STARS = "****";
+
+    /** A shorter value, such as {@code admin}, occurs in ordinary text. Masking it there would give it away. */
+    static final int MIN_LENGTH = 6;
+
+    private static final int MIN_LENGTH_AT_CUT = 3;
+    private static final int BITS_PER_CHARACTER = 10;
+
+    private final Set<String> values = ConcurrentHashMap.newKeySet();
+
+    /** The forms without ignored characters, by their beginning. So the time for a text does not grow with their number. */
+    private final Map<Long, Set<String>> forms = new ConcurrentHashMap<>();
+
+    SecretMask() {}
+
+    /** Masks this value from now on, unless it is too short. */
+    public void add(String value) {
+        if (values.contains(value) || !isLongEnough(value)) {
+            return;
+        }
+        for (String form : SecretForms.of(value)) {
+            String bare = bare(form);
+            if (bare.length() >= MIN_LENGTH) {
+                long key = 0;
+                for (int at = 0; at < MIN_LENGTH; at++) {
+                    key = shifted(key, bare.charAt(at));
+                }
+                forms.computeIfAbsent(key, any -> ConcurrentHashMap.newKeySet()).add(bare);
+            }
+        }
+        values.add(value);
+    }
+
+    static boolean isLongEnough(String value) {
+        return bare(value).length() >= MIN_LENGTH;
+    }
+
+    public String hide(String text) {
+        return replaced(text, find(text));
+    }
+
+    /** For a text whose end is missing: also hides the beginning of a secret at its end. */
+    public String hideInCut(String text) {
+        BitSet hidden = find(text);
+        int longest = 0;
+        String bare =
+                forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - 4 * SecretFetcher.MAX_BYTES)));
+        for (Set<String> alike : forms.values()) {
+            for (String form : alike) {
+                longest = Math.max(longest, overlap(bare, form));
+            }
+        }
+        int from = text.length();
+        while (longest > 0) {
+            longest -= isIgnored(text.charAt(--from)) ? 0 : 1;
+        }
+        hidden.set(from, text.length());
+        return replaced(text, hidden);
+    }
+
+    /** Returns the length of the longest beginning of the form with which the text ends. */
+    private static int overlap(String text, String form) {
+        for (int length = Math.min(text.length(), form.length()); length >= MIN_LENGTH_AT_CUT; length--) {
+            if (text.regionMatches(text.length() - length, form, 0, length)) {
+                return length;
+            }
+        }
+        return 0;
+    }
+
+    private BitSet find(String text) {
+        BitSet hidden = new BitSet();
+        if (forms.isEmpty()) {
+            return hidden;
+        }
+        int[] places = new int[MIN_LENGTH];
+        int count = 0;
+        long key = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char one = text.charAt(at);
+            if (!isIgnored(one)) {
+                places[count++ % MIN_LENGTH] = at;
+                key = shifted(key, one);
+                Set<String> alike = forms.get(key);
+                if (alike != null && count >= MIN_LENGTH) {
+                    int from = places[count % MIN_LENGTH];
+                    alike.forEach(form -> hidden.set(from, endOf(form, text, from)));
+                }
+            }
+        }
+        return hidden;
+    }
+
+    /** Returns where the form ends in the text; {@code from} if it does not stand there. */
+    private static int endOf(String form, String text, int from) {
+        int at = from;
+        for (int matched = 0; matched < form.length(); at++) {
+            if (at == text.length()) {
+                return from;
+            }
+            if (!isIgnored(text.charAt(at)) && text.charAt(at) != form.charAt(matched++)) {
+                return from;
+            }
+        }
+        return at;
+    }
+
+    private static String replaced(String text, BitSet hidden) {
+        if (hidden.isEmpty()) {
+            return text;
+        }
+        StringBuilder masked = new StringBuilder();
+        int end = 0;
+        for (int from = hidden.nextSetBit(0); from >= 0; from = hidden.nextSetBit(end)) {
+            masked.append(text, end, from);
+            end = hidden.nextClearBit(from);
+            masked.append(text.substring(from, end).replaceAll("[^\r\n]+", STARS));
+        }
+        return masked.append(text, end, text.length()).toString();
+    }
+
+    private static long shifted(long key, char next) {
+        long character = next & ((1 << BITS_PER_CHARACTER) - 1);
+        return ((key << BITS_PER_CHARACTER) | character) & ((1L << (BITS_PER_CHARACTER * MIN_LENGTH)) - 1);
+    }
+
+    private static String bare(String text) {
+        StringBuilder bare = new StringBuilder();
+        text.chars().filter(one -> !isIgnored((char) one)).forEach(one -> bare.append((char) one));
+        return bare.toString();
+    }
+
+    private static boolean isIgnored(char one) {
+        return one <= ' ' || one == '\\' || one == '"' || one == '\'';
+    }
+}
