@@ -26,7 +26,8 @@ public final class Cli {
         "Without a command, Quiesce starts the server:",
         "  --inventory=FILE   The clusters. Default: inventory.yml, or else the lab.",
         "  --NAME=VALUE       A setting, such as --server.port=8080.",
-        "'quiesce lab' starts only the simulated hosts.",
+        "Only the simulated hosts:",
+        "  quiesce lab [--directory=lab] [--port=8081] [--pace=1.0]",
         "",
         "Exit codes: 0 good, 1 a fault found or a run not done, 2 wrong usage."
     };

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The commands of the command line, in the order of the help. Only the one that is called is loaded. */
 public final class Commands {
 
     private static final Map<String, Supplier<Class<?>>> BY_NAME = new LinkedHashMap<>();
+
+    private static final Set<String> SHARED_OPTIONS = Set.of("--help", "-h", "--version", "-V", "--json");
 
     static {
         // without a server
@@ -23,6 +26,12 @@ public final class Commands {
 
     static Set<String> names() {
         return BY_NAME.keySet();
+    }
+
+    /** Whether these arguments are for a command, and not for the server or the lab. */
+    static boolean areCalledBy(String... args) {
+        return args.length > 0
+                && (BY_NAME.containsKey(args[0]) || Stream.of(args).anyMatch(SHARED_OPTIONS::contains));
     }
 
     /** Returns the exit code. */
