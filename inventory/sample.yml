@@ -1,5 +1,6 @@
 # A sample inventory. Keep the clusters that you need, and start Quiesce with --quiesce.inventory=FILE.
-# docs/reference/inventory.md lists every key. The file is read once, at the start.
+# docs/reference/inventory.md lists every key. Quiesce reads the file again when it changes.
+# The stacks hosts (plain Linux), ceph, open-vstorage and vxvm come with runbooks.
 
 quiesce:
 

@@ -169,6 +169,7 @@ class PackageRulesTest {
                                 "lease",
                                 "plan",
                                 "power",
+                                "reload",
                                 "runbooks",
                                 "series",
                                 "transcript",
@@ -267,6 +268,15 @@ class PackageRulesTest {
                                 "org.springframework.stereotype..",
                                 "org.springframework.transaction.."),
                         "it answers for people who are away, by the plan that they would read"),
+                new Knowledge(
+                        "reload",
+                        List.of("inventory", "lease", "execution"),
+                        List.of(
+                                "org.slf4j..",
+                                "org.springframework.boot.context.event..",
+                                "org.springframework.context.event..",
+                                "org.springframework.stereotype.."),
+                        "which inventory counts is told from the file and the locks alone"),
                 new Knowledge(
                         "status",
                         List.of("inventory", "lease", "plan", "runbooks", "execution"),

@@ -2,6 +2,7 @@ package io.quiesce.execution;
 
 import io.quiesce.command.CommandRunner;
 import io.quiesce.execution.api.ActGuard;
+import io.quiesce.execution.api.BeforeStep;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
@@ -29,6 +30,7 @@ final class StepRunner {
     private final Transcript transcript;
     private final CommandRunner wire;
     private final List<ActGuard> guards;
+    private final List<BeforeStep> preparations;
     private final BeanFactory beans;
     private final HostLeftovers leftovers;
     private final StepEndings endings;
@@ -39,6 +41,7 @@ final class StepRunner {
             Transcript transcript,
             CommandRunner wire,
             List<ActGuard> guards,
+            List<BeforeStep> preparations,
             BeanFactory beans,
             HostLeftovers leftovers,
             StepEndings endings,
@@ -47,6 +50,7 @@ final class StepRunner {
         this.transcript = transcript;
         this.wire = wire;
         this.guards = List.copyOf(guards);
+        this.preparations = List.copyOf(preparations);
         this.beans = beans;
         this.leftovers = leftovers;
         this.endings = endings;
@@ -60,6 +64,7 @@ final class StepRunner {
      * @return the pause after which the work is due again, if it was postponed
      */
     Optional<Duration> run(Flight flight, WorkItem item, BooleanSupplier abandoned) {
+        preparations.forEach(BeforeStep::catchUp);
         leftovers.removeInheritedFiles(item.runId());
         TranscribingRunner runner = transcript.runner(wire, item.origin(), () -> rows.isRunningHere(item.id()));
         flight.begun(item.runId(), runner);

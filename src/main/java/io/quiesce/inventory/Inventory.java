@@ -2,28 +2,77 @@ package io.quiesce.inventory;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The clusters, nodes and sites that Quiesce manages. No site has the name of a cluster. */
-public record Inventory(List<Cluster> clusters, List<Site> sites) {
+/**
+ * The clusters, nodes and sites that Quiesce manages. No site has the name of a cluster. Thread-safe.
+ *
+ * <p>The server's inventory follows its file, so keep the inventory and not its answers. A cluster or site does not
+ * change while a run holds its lock.
+ */
+public final class Inventory {
 
-    public Inventory {
-        clusters = List.copyOf(clusters);
-        sites = List.copyOf(sites);
+    /** What an inventory holds at one moment. */
+    public record Entries(List<Cluster> clusters, List<Site> sites) {
+
+        public Entries {
+            clusters = List.copyOf(clusters);
+            sites = List.copyOf(sites);
+        }
     }
 
-    /** An inventory without sites. */
+    private final Supplier<Entries> entries;
+    private final Consumer<Runnable> listeners;
+
+    /** An inventory that never changes. */
+    public Inventory(List<Cluster> clusters, List<Site> sites) {
+        Entries fixed = new Entries(clusters, sites);
+        this.entries = () -> fixed;
+        this.listeners = listener -> {};
+    }
+
+    /** An inventory without sites that never changes. */
     public Inventory(List<Cluster> clusters) {
         this(clusters, List.of());
     }
 
+    /**
+     * An inventory that asks for its entries at each call.
+     *
+     * @param listeners takes the listeners of {@link #onChange}
+     */
+    public Inventory(Supplier<Entries> entries, Consumer<Runnable> listeners) {
+        this.entries = entries;
+        this.listeners = listeners;
+    }
+
+    public Entries entries() {
+        return entries.get();
+    }
+
+    /** Has the listener run soon after each change, outside a transaction. If it throws, it is run again. */
+    public void onChange(Runnable listener) {
+        listeners.accept(listener);
+    }
+
+    public List<Cluster> clusters() {
+        return entries().clusters();
+    }
+
+    public List<Site> sites() {
+        return entries().sites();
+    }
+
     public Optional<Site> site(String name) {
-        return sites.stream().filter(site -> site.name().equals(name)).findFirst();
+        return sites().stream().filter(site -> site.name().equals(name)).findFirst();
     }
 
     /** Returns all that a run can be started on. A site appears as a cluster without nodes. */
     public List<Cluster> clustersAndSites() {
-        return Stream.concat(clusters.stream(), sites.stream().map(Site::asCluster))
+        Entries now = entries();
+        return Stream.concat(now.clusters().stream(), now.sites().stream().map(Site::asCluster))
                 .toList();
     }
 
@@ -33,17 +82,19 @@ public record Inventory(List<Cluster> clusters, List<Site> sites) {
     }
 
     public boolean isSiteRunbook(String runbook) {
-        return !sites.isEmpty() && Site.STACK.isOf(runbook);
+        return !sites().isEmpty() && Site.STACK.isOf(runbook);
     }
 
     public Optional<Cluster> cluster(String name) {
-        return clusters.stream().filter(cluster -> cluster.name().equals(name)).findFirst();
+        return clusters().stream()
+                .filter(cluster -> cluster.name().equals(name))
+                .findFirst();
     }
 
     /**
      * Returns a cluster or site that existed when the calling run began.
      *
-     * @throws IllegalStateException if the application has since restarted with an inventory that lacks the cluster
+     * @throws IllegalStateException if the inventory has lost it since, as it can under a run without a lock
      */
     public Cluster require(String name) {
         return clusterOrSite(name)

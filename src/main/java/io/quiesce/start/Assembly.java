@@ -10,13 +10,14 @@ import io.quiesce.execution.engines.Presence;
 import io.quiesce.execution.engines.WorkSettings;
 import io.quiesce.execution.time.EngineTime;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Stack;
-import io.quiesce.inventory.yaml.InventoryFile;
+import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.lab.Lab;
+import io.quiesce.lease.RunInventories;
 import io.quiesce.metrics.MeasuredRunner;
 import io.quiesce.plan.TimeFormat;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
+import io.quiesce.reload.InventoryInForce;
 import io.quiesce.runbooks.RunOver;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
@@ -30,8 +31,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
@@ -46,8 +45,6 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @ConfigurationPropertiesScan("io.quiesce")
 @EnableScheduling
 class Assembly {
-
-    private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
 
     /** The parallelism of {@link #everywhere}: more nodes than can be unresponsive at the same time. */
     private static final int EVERYWHERE = 256;
@@ -90,17 +87,19 @@ class Assembly {
     }
 
     @Bean
-    Inventory inventory(@Value("${quiesce.inventory:inventory.yml}") Path file, List<StackSupport> stacks) {
-        List<Stack> known = stacks.stream().map(StackSupport::stack).toList();
-        Inventory inventory = InventoryFile.read(file, known);
-        inventory.clusters().stream()
-                .filter(cluster -> !known.contains(cluster.stack()))
-                .forEach(cluster -> LOG.info(
-                        "The cluster '{}' has a stack of your own, '{}': its runbooks are those whose ids begin with '{}-'",
-                        cluster.name(),
-                        cluster.stack().id(),
-                        cluster.stack().id()));
-        return inventory;
+    WatchedInventory inventoryFile(@Value("${quiesce.inventory:inventory.yml}") Path file, List<StackSupport> stacks) {
+        return new WatchedInventory(
+                file, stacks.stream().map(StackSupport::stack).toList());
+    }
+
+    @Bean
+    InventoryInForce inventoryInForce(WatchedInventory file, RunInventories stored) {
+        return new InventoryInForce(file, stored);
+    }
+
+    @Bean
+    Inventory inventory(InventoryInForce inForce) {
+        return inForce.inventory();
     }
 
     /** The steps that diagrams may name. */

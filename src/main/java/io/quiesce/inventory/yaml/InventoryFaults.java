@@ -3,18 +3,21 @@ package io.quiesce.inventory.yaml;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
 /** Thrown when an inventory file is unusable. The message lists the faults, one per line, in file order. */
-@SuppressWarnings("serial") // thrown at the start of the application and printed; never serialised
+@SuppressWarnings("serial") // printed, and never serialised
 public final class InventoryFaults extends RuntimeException {
 
     private static final int MAX_LISTED = 1_000;
 
+    private final Path file;
     private final List<FaultInInventory> faults;
 
     private InventoryFaults(Path file, List<FaultInInventory> faults) {
-        super(report(file, faults));
+        super(report(file, faults, MAX_LISTED));
+        this.file = file;
         this.faults = faults;
     }
 
@@ -24,15 +27,24 @@ public final class InventoryFaults extends RuntimeException {
         return new InventoryFaults(file, faults.stream().sorted(byLine).toList());
     }
 
+    static InventoryFaults ofFile(Path file, String value, String expected) {
+        return of(file, List.of(new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected)));
+    }
+
+    /** Returns the message with at most this many faults. It counts the others. */
+    public String report(int atMost) {
+        return report(file, faults, atMost);
+    }
+
     public List<FaultInInventory> faults() {
         return faults;
     }
 
-    private static String report(Path file, List<FaultInInventory> faults) {
+    private static String report(Path file, List<FaultInInventory> faults, int atMost) {
         String count = faults.size() == 1 ? "one fault" : faults.size() + " faults";
-        String rest = faults.size() > MAX_LISTED ? "\n  and %d more".formatted(faults.size() - MAX_LISTED) : "";
+        String rest = faults.size() > atMost ? "\n  and %d more".formatted(faults.size() - atMost) : "";
         return faults.stream()
-                .limit(MAX_LISTED)
+                .limit(atMost)
                 .map(fault -> "  " + fault)
                 .collect(Collectors.joining("\n", "The inventory " + file + " has " + count + ":\n", rest));
     }

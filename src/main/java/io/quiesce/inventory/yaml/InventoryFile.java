@@ -2,14 +2,6 @@ package io.quiesce.inventory.yaml;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,14 +40,22 @@ public final class InventoryFile {
      * @throws InventoryFaults with all faults, also if the file is missing, empty or not YAML
      */
     public static Inventory read(Path file, List<Stack> builtInStacks) {
-        return read(file, builtInStacks, Path.of(System.getProperty("user.home", "/")));
+        return read(file, builtInStacks, home());
+    }
+
+    static Path home() {
+        return Path.of(System.getProperty("user.home", "/"));
     }
 
     static Inventory read(Path file, List<Stack> builtInStacks, Path home) {
+        return parse(InventoryText.of(file), file, builtInStacks, home);
+    }
+
+    static Inventory parse(String text, Path file, List<Stack> builtInStacks, Path home) {
         List<FaultInInventory> faults = new ArrayList<>();
         Path absolute = file.toAbsolutePath();
         Grammar grammar = new Grammar(Optional.ofNullable(absolute.getParent()).orElse(absolute), home);
-        Optional<Inventory> inventory = tree(file, faults)
+        Optional<Inventory> inventory = tree(text, faults)
                 .map(tree -> new Branch(Branch.ROOT, tree, faults).fields("quiesce"))
                 .flatMap(top -> top.require("quiesce", "ssh and clusters"))
                 .map(new InventoryReader(grammar, builtInStacks)::read);
@@ -63,23 +63,6 @@ public final class InventoryFile {
             throw InventoryFaults.of(file, faults);
         }
         return inventory.orElseThrow();
-    }
-
-    private static Optional<Node> tree(Path file, List<FaultInInventory> faults) {
-        try (InputStream input = Files.newInputStream(file)) {
-            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
-            if (bytes.length <= MAX_BYTES) {
-                return tree(text(bytes), faults);
-            }
-            faults.add(faultOfFile("larger than %d MiB".formatted(MAX_BYTES >> 20), "no more than that: " + SPLIT));
-        } catch (NoSuchFileException missing) {
-            faults.add(faultOfFile("no such file", "an inventory; inventory/sample.yml shows one"));
-        } catch (CharacterCodingException binary) {
-            faults.add(faultOfFile("not UTF-8", "a text file in UTF-8"));
-        } catch (IOException unreadable) {
-            faults.add(faultOfFile("cannot be read: " + unreadable, "a file that the user who runs Quiesce can read"));
-        }
-        return Optional.empty();
     }
 
     private static Optional<Node> tree(String text, List<FaultInInventory> faults) {
@@ -90,27 +73,30 @@ public final class InventoryFile {
             }
             return tree;
         } catch (MarkedYAMLException broken) {
-            faults.add(oddBlank(text).orElseGet(() -> notYaml(broken)));
+            faults.add(tab(text, broken).or(() -> oddBlank(text)).orElseGet(() -> notYaml(broken)));
         } catch (YAMLException broken) {
             faults.add(faultOfFile("no YAML: " + broken.getMessage(), "a YAML file"));
         }
         return Optional.empty();
     }
 
-    private static String text(byte[] bytes) throws CharacterCodingException {
-        Charset charset = isUtf16(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    }
-
-    /** Detects UTF-16, which some Windows editors write: a byte-order mark, then a two-byte ASCII character. */
-    private static boolean isUtf16(byte[] bytes) {
-        return bytes.length > 3
-                && ((bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE && bytes[2] != 0 && bytes[3] == 0)
-                        || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF && bytes[2] == 0 && bytes[3] != 0));
-    }
-
     private static FaultInInventory faultOfFile(String value, String expected) {
         return new FaultInInventory(Branch.ROOT, OptionalInt.empty(), value, expected);
+    }
+
+    /** The parser's own words for a tab depend on where it stands, and do not always name it. */
+    private static Optional<FaultInInventory> tab(String text, MarkedYAMLException broken) {
+        return Optional.ofNullable(broken.getProblemMark()).flatMap(mark -> {
+            int column =
+                    text.lines().skip(mark.getLine()).findFirst().orElse("").indexOf('\t');
+            return column < 0 || column > mark.getColumn()
+                    ? Optional.empty()
+                    : Optional.of(new FaultInInventory(
+                            Branch.ROOT,
+                            OptionalInt.of(mark.getLine() + 1),
+                            "a tab at column " + (column + 1),
+                            "spaces in place of tabs"));
+        });
     }
 
     /** Text copied from a web page may contain Unicode spaces. They look like blanks, but are letters to YAML. */

@@ -1,9 +1,11 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.basics.Json;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
+import io.quiesce.runbooks.forms.FormLists;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.List;
@@ -71,6 +73,26 @@ public final class DeployedDiagram {
         Map<String, FileText> files = new TreeMap<>();
         deployed.getDeploymentResources(deployment)
                 .forEach(file -> files.put(file.getName(), FileText.of(file.getBytes())));
+        return files;
+    }
+
+    /** Whether two versions of a runbook differ at most in the inventory's lists in their forms. */
+    public boolean isSameRunbook(String definitionId, String otherId) {
+        return definitionId.equals(otherId) || withoutLists(definitionId).equals(withoutLists(otherId));
+    }
+
+    /** A deleted version equals no other. Forms are compared as trees, since filling in lists formats them anew. */
+    private Map<String, Object> withoutLists(String definitionId) {
+        var query = repository.getObject().createProcessDefinitionQuery().processDefinitionId(definitionId);
+        if (query.count() == 0) {
+            return Map.of("", definitionId);
+        }
+        Map<String, Object> files = new TreeMap<>(filesOf(definitionId));
+        files.replaceAll((name, file) -> name.endsWith("form") && file instanceof FileText form
+                ? Json.parse(FormLists.with(form.text(), List.of()))
+                        .<Object>map(tree -> tree)
+                        .orElse(form)
+                : file);
         return files;
     }
 

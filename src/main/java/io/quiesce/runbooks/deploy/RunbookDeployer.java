@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.StacksWithoutRunbook;
 import io.quiesce.runbooks.folder.FolderRefusal;
 import io.quiesce.runbooks.folder.ProcessFiles;
 import io.quiesce.runbooks.folder.Runbook;
@@ -9,16 +10,20 @@ import io.quiesce.runbooks.folder.ShippedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /**
  * Deploys the runbooks at startup, before the web server accepts requests. Runbooks in the watched folder replace
  * shipped ones. A runbook that breaks a rule is logged and keeps its last version. It must not hold up active runs or
- * the other runbooks.
+ * the other runbooks. A change of the inventory deploys again, for its stacks and the lists in the start forms.
  */
 @Component
-final class RunbookDeployer implements SmartLifecycle {
+public final class RunbookDeployer implements SmartLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger(RunbookDeployer.class);
 
     private final ShippedFiles shipped;
     private final WatchedFolder watched;
@@ -26,6 +31,11 @@ final class RunbookDeployer implements SmartLifecycle {
     private final NotDeployed notDeployed;
     private final Inventory inventory;
     private volatile boolean started;
+
+    /** The shipped files count as they were at the start. */
+    private volatile List<Runbook> shippedRunbooks = List.of();
+
+    private volatile List<FolderRefusal> shippedFaults = List.of();
 
     RunbookDeployer(
             ShippedFiles shipped,
@@ -43,6 +53,7 @@ final class RunbookDeployer implements SmartLifecycle {
     @Override
     public void start() {
         deployAll();
+        inventory.onChange(() -> deploy(watched::deployAgain));
         started = true;
     }
 
@@ -62,8 +73,15 @@ final class RunbookDeployer implements SmartLifecycle {
         return 0;
     }
 
+    /** Returns the stacks that the shipped runbooks name, whether the inventory has them or not. */
+    public List<String> shippedStacks() {
+        return shippedRunbooks.stream()
+                .flatMap(runbook -> runbook.stack().stream())
+                .distinct()
+                .toList();
+    }
+
     void deployAll() {
-        Set<String> inWatchedFolder = watched.runbooks();
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
         RunbookFiles scripts = shipped.readScripts();
@@ -77,17 +95,27 @@ final class RunbookDeployer implements SmartLifecycle {
             throw new IllegalStateException(
                     "there is no runbook in " + shipped.folder().toAbsolutePath());
         }
-        List<Runbook> runbooks = all.stream().filter(this::isOfUse).toList();
+        shippedRunbooks = all;
+        shippedFaults = refused;
+        deploy(watched::deployAtStart);
+    }
+
+    private void deploy(Runnable watchedFolder) {
+        Set<String> inWatchedFolder = watched.runbooks();
+        List<FolderRefusal> refused = new ArrayList<>(shippedFaults);
+        List<Runbook> runbooks = shippedRunbooks.stream().filter(this::isOfUse).toList();
         // shipped runbooks go first, because those in the watched folder may call them
         runbooks.stream()
                 .filter(runbook -> !inWatchedFolder.contains(runbook.id()))
                 .forEach(runbook ->
                         settle(runbook, deployments.deploy(Door.SHIPPED, runbook, runbook.resources()), refused));
-        watched.deployAtStart();
+        watchedFolder.run();
         runbooks.stream()
                 .filter(runbook -> inWatchedFolder.contains(runbook.id()))
                 .forEach(runbook -> settle(runbook, deployments.standBack(runbook), refused));
         notDeployed.replace(Door.SHIPPED, refused);
+        StacksWithoutRunbook.sentences(inventory, deployments.startableIds(), shippedStacks())
+                .forEach(sentence -> log.warn("{}", sentence));
     }
 
     /** A runbook that names a stack is deployed only if the inventory has a cluster with that stack. */

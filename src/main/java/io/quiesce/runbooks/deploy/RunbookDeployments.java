@@ -80,6 +80,19 @@ final class RunbookDeployments {
         });
     }
 
+    /** Returns the ids of the runbooks that people can start. */
+    List<String> startableIds() {
+        return repository
+                .createProcessDefinitionQuery()
+                .withoutTenantId()
+                .latestVersion()
+                .startableInTasklist()
+                .list()
+                .stream()
+                .map(ProcessDefinition::getKey)
+                .toList();
+    }
+
     /** @param deploying tells whether it has deployed anything */
     private DeploymentOutcome attempt(BooleanSupplier deploying) {
         try {

@@ -83,6 +83,14 @@ final class WatchedFolder {
         });
     }
 
+    /** Deploys all runbooks again where the inventory makes a difference, unless files are just being copied. */
+    synchronized void deployAgain() {
+        settled = Map.of();
+        dealtWith = Map.of();
+        Optional<Map<String, String>> before = lastPoll;
+        read().filter(files -> before.equals(Optional.of(files.digests()))).ifPresent(this::dealWith);
+    }
+
     @Scheduled(fixedDelayString = "${quiesce.runbooks-every:PT3S}")
     synchronized void poll() {
         if (lastPoll.isEmpty()) {

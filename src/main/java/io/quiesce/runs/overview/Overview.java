@@ -57,6 +57,7 @@ public final class Overview {
     private final Clock clock;
     private final TransactionTemplate oneConnection;
     private final Inventory inventory;
+    private final InventoryNotices notices;
 
     Overview(
             ClusterStates states,
@@ -70,7 +71,8 @@ public final class Overview {
             ZoneId zone,
             Clock clock,
             PlatformTransactionManager transactions,
-            Inventory inventory) {
+            Inventory inventory,
+            InventoryNotices notices) {
         this.states = states;
         this.runs = runs;
         this.search = search;
@@ -84,6 +86,7 @@ public final class Overview {
         this.oneConnection = new TransactionTemplate(transactions);
         this.oneConnection.setReadOnly(true);
         this.inventory = inventory;
+        this.notices = notices;
     }
 
     /**
@@ -103,7 +106,8 @@ public final class Overview {
             ListHead<RunFacts> running,
             ListHead<AskingRun> waiting,
             ListHead<RunWithIncident> stuck,
-            List<EndedRun> ended) {
+            List<EndedRun> ended,
+            InventoryNotices.Notices inventory) {
 
         public FrontPageContent {
             clusters = List.copyOf(clusters);
@@ -148,7 +152,15 @@ public final class Overview {
                         .map(site -> SiteRow.of(site, each, clusters, ends.runbooks(), time)))
                 .toList();
         return new FrontPageContent(
-                time, headline, rows, sites, runsWithoutCluster(all, atMost), waiting, stuck, endedRuns(ends));
+                time,
+                headline,
+                rows,
+                sites,
+                runsWithoutCluster(all, atMost),
+                waiting,
+                stuck,
+                endedRuns(ends),
+                notices.now(ends.runbooks()));
     }
 
     private ClusterRow row(ClusterNow cluster, RunbookEnds ends, List<Caution> open, PageTime time) {

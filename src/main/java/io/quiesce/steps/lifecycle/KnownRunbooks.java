@@ -39,25 +39,26 @@ public final class KnownRunbooks implements Originals {
 
     private final Inventory inventory;
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
-    private final List<Stack> stacksWithoutSupport;
+    private final List<Stack> supported;
 
     KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
         stacks.forEach(stack -> settings.putAll(stack.runbooks()));
-        List<Stack> known = stacks.stream().map(StackSupport::stack).toList();
+        this.supported = stacks.stream().map(StackSupport::stack).toList();
         this.inventory = inventory;
-        this.stacksWithoutSupport = inventory.clustersAndSites().stream()
-                .map(Cluster::stack)
-                .filter(stack -> !known.contains(stack))
-                .distinct()
-                .toList();
     }
 
     @Override
     public Optional<String> of(String runbook) {
-        return runbook.equals(Stack.GENERIC_STATUS)
-                        || stacksWithoutSupport.stream().anyMatch(stack -> stack.isOf(runbook))
+        return runbook.equals(Stack.GENERIC_STATUS) || isOfStackWithoutSupport(runbook)
                 ? Optional.of(runbook)
                 : Originals.super.of(runbook);
+    }
+
+    private boolean isOfStackWithoutSupport(String runbook) {
+        return inventory.isSiteRunbook(runbook)
+                || inventory.clusters().stream()
+                        .map(Cluster::stack)
+                        .anyMatch(stack -> stack.isOf(runbook) && !supported.contains(stack));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.LockTaken;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.reload.InventoryInForce;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StartRefused;
@@ -132,6 +133,7 @@ final class TakeLease implements JavaDelegate {
     private final List<LockTaken> listeners;
     private final ChildRuns children;
     private final Inventory inventory;
+    private final InventoryInForce inForce;
 
     TakeLease(
             StartCheck check,
@@ -143,7 +145,8 @@ final class TakeLease implements JavaDelegate {
             ReadOnlyRuns readOnlyRuns,
             List<LockTaken> listeners,
             ChildRuns children,
-            Inventory inventory) {
+            Inventory inventory,
+            InventoryInForce inForce) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -154,6 +157,7 @@ final class TakeLease implements JavaDelegate {
         this.children = children;
         this.listeners = listeners;
         this.inventory = inventory;
+        this.inForce = inForce;
     }
 
     @Override
@@ -164,6 +168,8 @@ final class TakeLease implements JavaDelegate {
             leases.ofRun(runId);
             return;
         }
+        // a change may have waited for the run that has just ended
+        inForce.catchUp();
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
         StartCheck.CheckedStart start = check.check(definition, given(execution));
         take(execution, definition, start.variables(), start.readOnly());
@@ -211,12 +217,19 @@ final class TakeLease implements JavaDelegate {
 
     private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child) {
         Optional<Site> site = inventory.site(lease.cluster());
+        List<String> clusters =
+                site.map(its -> SiteStart.clustersToLock(its, lease)).orElse(List.of(lease.cluster()));
         try {
             child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
-            site.ifPresent(its -> leases.takeFor(lease, SiteStart.clustersToLock(its, lease)));
+            site.ifPresent(its -> leases.takeFor(lease, clusters));
         } catch (LeaseHeld held) {
             throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
+        Optional<String> overlap = child.isEmpty() ? inForce.overlap(clusters) : Optional.empty();
+        if (overlap.isPresent()) {
+            throw new StartRefused(overlap.get(), runbook, lease.cluster());
+        }
+        inForce.keepFor(lease);
         // each cluster learns of one run: of a series over its nodes, or of its own run in a site
         boolean isOfSite = child.flatMap(
                         its -> inventory.site(leases.ofRun(its.parentId()).cluster()))

@@ -10,6 +10,7 @@ import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Surveyed;
 import io.quiesce.runbooks.approval.PlanChange;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.StandingApproval;
 import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;
@@ -31,18 +32,21 @@ public final class ParentApproval implements StandingApproval {
     private final NodeMachines machines;
     private final ObjectProvider<Map<String, PlanSurvey>> surveys;
     private final Transcript transcript;
+    private final DeployedDiagram diagrams;
 
     ParentApproval(
             ChildRuns children,
             Plans plans,
             NodeMachines machines,
             ObjectProvider<Map<String, PlanSurvey>> surveys,
-            Transcript transcript) {
+            Transcript transcript,
+            DeployedDiagram diagrams) {
         this.children = children;
         this.plans = plans;
         this.machines = machines;
         this.surveys = surveys;
         this.transcript = transcript;
+        this.diagrams = diagrams;
     }
 
     @Override
@@ -77,7 +81,9 @@ public final class ParentApproval implements StandingApproval {
         if (agreed == null || survey == null) {
             return differs(child, "The approved plan is no longer stored.");
         }
-        if (!children.of(planned.runId()).map(ChildRun::definitionId).equals(Optional.of(child.definitionId()))) {
+        if (children.of(planned.runId())
+                .filter(before -> diagrams.isSameRunbook(before.definitionId(), child.definitionId()))
+                .isEmpty()) {
             return differs(child, "Another version of the runbook or of its scripts was deployed.");
         }
         Class<? extends Surveyed> type = survey.plan();

@@ -194,7 +194,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
                         "a lease holds its run, and takes its locks and boot ids with it; what is known of machines belongs to their nodes")
                 .containsExactlyInAnyOrderElementsOf(java.util.stream.Stream.concat(
                                 OldRuns.EVIDENCE.stream(),
-                                List.of("lease", "machine_lock", "node_boot", "machine").stream())
+                                List.of("lease", "machine_lock", "node_boot", "run_inventory", "machine").stream())
                         .toList());
     }
 

@@ -1,0 +1,53 @@
+package io.quiesce.runs.overview;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.StacksWithoutRunbook;
+import io.quiesce.inventory.yaml.InventoryFaults;
+import io.quiesce.reload.InventoryInForce;
+import io.quiesce.reload.PendingChange;
+import io.quiesce.runbooks.deploy.RunbookDeployer;
+import io.quiesce.runs.history.StartableRunbook;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.stereotype.Component;
+
+/** Collects what the front page says about the inventory. Thread-safe; sends no query. */
+@Component
+final class InventoryNotices {
+
+    private static final int MAX_FAULTS = 10;
+
+    private final Inventory inventory;
+    private final InventoryInForce inForce;
+    private final RunbookDeployer deployer;
+
+    InventoryNotices(Inventory inventory, InventoryInForce inForce, RunbookDeployer deployer) {
+        this.inventory = inventory;
+        this.inForce = inForce;
+        this.deployer = deployer;
+    }
+
+    /** @param faults why the file is refused, in lines; empty if it is good */
+    record Notices(List<String> faults, List<String> remarks) {
+
+        public boolean isEmpty() {
+            return faults.isEmpty() && remarks.isEmpty();
+        }
+    }
+
+    Notices now(List<StartableRunbook> runbooks) {
+        List<String> remarks = new ArrayList<>();
+        inForce.pending().stream().map(PendingChange::sentence).forEach(remarks::add);
+        for (String name : inForce.withoutTheirCopy()) {
+            remarks.add("The run on %s works with the present file. Its own copy is unusable; the log says why."
+                    .formatted(name));
+        }
+        List<String> ids = runbooks.stream().map(StartableRunbook::key).toList();
+        remarks.addAll(StacksWithoutRunbook.sentences(inventory, ids, deployer.shippedStacks()));
+        return new Notices(inForce.refusal().map(InventoryNotices::lines).orElse(List.of()), remarks);
+    }
+
+    private static List<String> lines(InventoryFaults refusal) {
+        return refusal.report(MAX_FAULTS).lines().map(String::strip).toList();
+    }
+}
