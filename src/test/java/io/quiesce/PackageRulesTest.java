@@ -305,8 +305,9 @@ class PackageRulesTest {
                         "it starts only runs that can change nothing, and knows no step"),
                 new Knowledge(
                         "access",
-                        List.of(),
+                        List.of("api"),
                         List.of(
+                                "io.swagger.v3.oas.annotations..",
                                 "org.camunda..",
                                 JACKSON,
                                 "jakarta.servlet..",

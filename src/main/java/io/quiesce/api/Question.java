@@ -10,7 +10,7 @@ public record Question(
         @Schema(description = "The run that asks: the requested one, or its child.") String run,
         @Schema(description = "The node or cluster of that child. Empty for the requested run.") String node,
         @Schema(description = "The id to answer to.") String task,
-        @Schema(description = "The kind of question, such as approvePlan.") String question,
+        @Schema(description = "The kind of question, such as Task_ApprovePlan.") String question,
         String title,
         Instant since,
         @Schema(description = "The groups that may answer.") List<String> groups,

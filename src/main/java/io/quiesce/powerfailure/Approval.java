@@ -1,5 +1,6 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import java.time.Instant;
@@ -91,6 +92,9 @@ public record Approval(
         ApprovalState state = state(now);
         if (state != ApprovalState.ASKED) {
             return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.label()));
+        }
+        if (ServiceAccounts.isOne(groups)) {
+            return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (person.equals(askedBy)) {
             return Optional.of("This needs another person than %s, who asked for it.".formatted(person));

@@ -258,11 +258,13 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     @Test
     void approversMayCheckAndAuditorsMayOnlyRead() {
         Desk auditor = new Desk(port, "auditor");
-        assertThat(auditor.get("/clusters/hosts").body().path("state").asText()).isEqualTo("unknown");
-        assertThat(auditor.post("/clusters/hosts/check", Map.of()).status()).isEqualTo(403);
-        assertThat(new Desk(port, "editor").get("/clusters").status()).isEqualTo(403);
+        assertThat(auditor.get("/api/v1/clusters/hosts").body().path("state").asText())
+                .isEqualTo("unknown");
+        assertThat(auditor.post("/api/v1/clusters/hosts/check", Map.of()).status())
+                .isEqualTo(403);
+        assertThat(new Desk(port, "editor").get("/api/v1/clusters").status()).isEqualTo(403);
         assertThat(new Desk(port, "approver")
-                        .post("/clusters/other/check", Map.of())
+                        .post("/api/v1/clusters/other/check", Map.of())
                         .status())
                 .isEqualTo(404);
         hosts.cutPower("db-2");
@@ -270,7 +272,7 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
         for (int click = 0; click < 5; click++) {
             assertThat(new Desk(port, "approver")
-                            .post("/clusters/hosts/check", Map.of())
+                            .post("/api/v1/clusters/hosts/check", Map.of())
                             .status())
                     .isEqualTo(202);
         }
@@ -278,11 +280,11 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
 
         // the engine's own timer may have started a run between two clicks
         assertThat(statusRunsSoFar() - before).isBetween(1L, 2L);
-        JsonNode shown = auditor.get("/clusters/hosts").body();
+        JsonNode shown = auditor.get("/api/v1/clusters/hosts").body();
         assertThat(shown.path("state").asText()).isEqualTo("degraded");
         assertThat(shown.at("/remedy/runbook").asText()).isEqualTo("hosts-restart");
         assertThat(shown.at("/checks/0/nodes/0/name").asText()).isEqualTo("db-2");
-        assertThat(auditor.get("/clusters").body()).hasSize(4);
+        assertThat(auditor.get("/api/v1/clusters").body()).hasSize(4);
     }
 
     @Test

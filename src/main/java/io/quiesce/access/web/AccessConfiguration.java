@@ -16,7 +16,12 @@ import io.quiesce.access.QueriesWithoutCode;
 import io.quiesce.access.Rights;
 import io.quiesce.access.StatisticsFilter;
 import io.quiesce.access.WorkGroup;
+import io.quiesce.access.tokens.TokenUse;
+import io.quiesce.access.tokens.Tokens;
+import io.quiesce.api.Routes;
+import io.quiesce.basics.ServiceAccounts;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
@@ -36,6 +41,7 @@ import org.springframework.security.config.annotation.web.configurers.HeadersCon
 import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer.HstsConfig;
 import org.springframework.security.config.annotation.web.configurers.SessionManagementConfigurer.SessionFixationConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
+import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.HttpStatusEntryPoint;
@@ -52,7 +58,7 @@ import org.springframework.web.filter.RelativeRedirectFilter;
  * <p>The first of five filter chains that matches decides. Chain 1 is the REST interface (Basic, no session). Chain 2
  * is open: Camunda's pages with their own login, assets, and the lab in lab mode. Chain 3 is our own pages (session or
  * Basic). Chain 4 is monitoring (liveness and readiness are open, the rest needs Basic). Chain 5 denies everything
- * else.
+ * else. A token works wherever Basic does.
  *
  * <p>Use {@link PathPatternRequestMatcher}: a plain string matches only Spring's own servlet and misses Camunda's.
  * Error and forward dispatches pass, since a refused error page leaves Tasklist blank.
@@ -77,12 +83,20 @@ class AccessConfiguration {
         "/start/**",
         "/power-failure",
         "/readiness",
-        "/clusters/**",
+        "/clusters/check",
+        "/tokens/**",
+        Routes.ROOT + "/**",
         "/login",
         "/logout"
     };
 
     private static final RequestMatcher PROBES = paths("/actuator/health/liveness", "/actuator/health/readiness");
+
+    /** Users, groups and rights in the engine's REST interface, with and without the name of the engine. */
+    private static final RequestMatcher LOGINS = paths(Stream.of("/engine-rest/", "/engine-rest/engine/*/")
+            .flatMap(root ->
+                    Stream.of("user", "group", "tenant", "authorization").map(part -> root + part + "/**"))
+            .toArray(String[]::new));
 
     /** The groups that may look at runs. */
     private static final String[] ONLOOKERS = {
@@ -114,8 +128,8 @@ class AccessConfiguration {
     }
 
     @Bean
-    EngineLogin engineLogin(IdentityService identities) {
-        return new EngineLogin(identities);
+    EngineLogin engineLogin(IdentityService identities, Tokens tokens) {
+        return new EngineLogin(identities, tokens);
     }
 
     /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
@@ -126,6 +140,7 @@ class AccessConfiguration {
             Rights rights = new Rights(identities, engine.getAuthorizationService());
             rights.establish();
             rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators", "the same as Administrators");
+            rights.establishGroup(ServiceAccounts.GROUP, "Service accounts", "programs; never one of two people");
             rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
             People people =
                     new People(identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
@@ -186,8 +201,17 @@ class AccessConfiguration {
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/engine-rest/**"))
+                .exceptionHandling(
+                        refused -> refused.accessDeniedHandler(
+                                (request, response, why) -> AccessRefusal.write(
+                                        response,
+                                        HttpStatus.FORBIDDEN.value(),
+                                        "Forbidden",
+                                        "A token cannot change users, passwords, groups or rights. Log in with your password.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
+                        .requestMatchers(AccessConfiguration::changesLoginsByToken)
+                        .denyAll()
                         .anyRequest()
                         .authenticated())
                 .addFilterAfter(new EngineIdentityFilter(identities, lines), AuthorizationFilter.class)
@@ -297,7 +321,16 @@ class AccessConfiguration {
         return stateless(http)
                 .authenticationProvider(login)
                 .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
+                .addFilterAfter(new BearerFilter(login, loginFirst), BasicAuthenticationFilter.class)
                 .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst));
+    }
+
+    /** With a new user or a new password, the holder of a token could stay after its revocation. */
+    private static boolean changesLoginsByToken(HttpServletRequest request) {
+        return !Set.of("GET", "HEAD", "OPTIONS").contains(request.getMethod())
+                && LOGINS.matches(request)
+                && TokenUse.of(SecurityContextHolder.getContext().getAuthentication())
+                        .isPresent();
     }
 
     private static void answerNotFound(ExceptionHandlingConfigurer<HttpSecurity> refused) {

@@ -1,5 +1,6 @@
 package io.quiesce.access.web;
 
+import io.quiesce.access.tokens.TokenUse;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -47,7 +48,7 @@ final class EngineIdentityFilter extends OncePerRequestFilter {
             identities.clearAuthentication();
         }
         if (request.isAsyncStarted()) {
-            lines.watch(request.getAsyncContext(), person.getName());
+            lines.watch(request.getAsyncContext(), person.getName(), TokenUse.of(person));
         }
     }
 

@@ -26,6 +26,8 @@ enum LoginFirst implements AuthenticationEntryPoint {
     REST;
 
     private static final String WRONG = "The login was refused: unknown name or wrong password.";
+    private static final String NO_TOKEN =
+            "The token was refused: it is unknown, expired or revoked, or the login of its owner has changed.";
     private static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
 
     @Override
@@ -44,7 +46,8 @@ enum LoginFirst implements AuthenticationEntryPoint {
         if (this == REST && !isBrowser(request)) {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"Quiesce\", charset=\"UTF-8\"");
         }
-        String message = request.getHeader(HttpHeaders.AUTHORIZATION) == null ? ENDED : WRONG;
+        String refusal = why instanceof EngineLogin.TokenNotActive ? NO_TOKEN : WRONG;
+        String message = request.getHeader(HttpHeaders.AUTHORIZATION) == null ? ENDED : refusal;
         AccessRefusal.write(response, HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized", message);
     }
 

@@ -1,7 +1,10 @@
 package io.quiesce.access.web;
 
+import io.quiesce.access.tokens.TokenUse;
+import io.quiesce.access.tokens.Tokens;
 import jakarta.servlet.AsyncContext;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -15,8 +18,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Closes long-lived responses, such as a run's event stream, when the user's groups or password change. The browser
- * reconnects by itself and is checked again. Thread-safe.
+ * Closes long-lived responses, such as a run's event stream, when the user's groups or password change, or when
+ * their token ends. The browser reconnects by itself and is checked again. Thread-safe.
  */
 @Component
 final class OpenStreams {
@@ -24,16 +27,20 @@ final class OpenStreams {
     private static final Logger log = LoggerFactory.getLogger(OpenStreams.class);
 
     private final IdentityService identities;
-    private final Map<AsyncContext, LoginSnapshot> lines = new ConcurrentHashMap<>();
+    private final Tokens tokens;
+    private final Map<AsyncContext, Opener> lines = new ConcurrentHashMap<>();
 
-    OpenStreams(IdentityService identities) {
+    OpenStreams(IdentityService identities, Tokens tokens) {
         this.identities = identities;
+        this.tokens = tokens;
     }
 
     private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups) {}
 
-    void watch(AsyncContext line, String person) {
-        lines.put(line, snapshot(person));
+    private record Opener(LoginSnapshot login, Optional<TokenUse> token) {}
+
+    void watch(AsyncContext line, String person, Optional<TokenUse> token) {
+        lines.put(line, new Opener(snapshot(person), token));
     }
 
     @Scheduled(fixedDelay = 2000)
@@ -47,13 +54,15 @@ final class OpenStreams {
 
     private void endOutdated() {
         Map<String, LoginSnapshot> now = lines.values().stream()
-                .map(LoginSnapshot::person)
+                .map(opener -> opener.login().person())
                 .distinct()
                 .collect(Collectors.toMap(person -> person, this::snapshot));
-        lines.forEach((line, then) -> {
+        lines.forEach((line, opener) -> {
+            LoginSnapshot then = opener.login();
             if (isOver(line)) {
                 lines.remove(line);
-            } else if (!then.equals(now.getOrDefault(then.person(), then))) {
+            } else if (!then.equals(now.getOrDefault(then.person(), then))
+                    || !opener.token().map(tokens::isActive).orElse(true)) {
                 lines.remove(line);
                 line.complete();
             }

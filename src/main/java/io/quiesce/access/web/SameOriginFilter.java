@@ -21,7 +21,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  *   <li>it carries {@code X-Requested-With: quiesce}, which no other site can send without a CORS preflight;
  *   <li>it carries {@code Sec-Fetch-Site: same-origin};
  *   <li>it has no {@code Sec-Fetch-Site}, and its {@code Origin} matches the requested host;
- *   <li>it has neither of these two headers, so it is not from a browser, and it uses Basic or the login page.
+ *   <li>it has neither of these two headers, so it is not from a browser, and it uses Basic, a token or the login page.
  * </ol>
  */
 final class SameOriginFilter extends OncePerRequestFilter {

@@ -8,6 +8,7 @@ import static io.quiesce.transcript.decisions.Question.RESOLVE_FAILURE;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
+import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.VariableRole;
@@ -98,6 +99,9 @@ public final class DecisionCheck {
         if (question == CONFIRM_FORCE) {
             checkSecondPerson(runId, task, choice, person);
         }
+        if (choices.forceful().contains(choice) && ServiceAccounts.isOne(person.groups())) {
+            refuse(ServiceAccounts.NO_PERSON);
+        }
         Optional<Covered> force =
                 choices.forceful().contains(choice) ? Optional.of(scopes.ofForce(task, choice)) : Optional.empty();
         DecisionScope scope = force.map(Covered::scope).orElseGet(() -> scopes.ofPlainChoice(task));
@@ -133,6 +137,12 @@ public final class DecisionCheck {
         }
     }
 
+    private static boolean isServiceAccount(String login, TaskEntity task) {
+        return ServiceAccounts.isOne(
+                Respondent.named(login, task.getProcessEngineServices().getIdentityService())
+                        .groups());
+    }
+
     private static void refuse(String sentence) {
         throw new DecisionRefused(sentence);
     }
@@ -149,6 +159,11 @@ public final class DecisionCheck {
                 Optional<String> refusal = second.refusal(choice, person.name(), person.groups());
                 if (why.isPresent() && refusal.isPresent()) {
                     throw new DecisionRefused(why.get() + " " + refusal.get());
+                }
+                if (why.isPresent()
+                        && lease.filter(held -> isServiceAccount(held.person(), task))
+                                .isPresent()) {
+                    refuse("%s %s A person must start this run.".formatted(why.get(), ServiceAccounts.NO_PERSON));
                 }
                 rule.check(runId, choice, scope);
                 if (isAlone) {

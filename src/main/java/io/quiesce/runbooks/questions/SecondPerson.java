@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.basics.ServiceAccounts;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -28,6 +29,9 @@ record SecondPerson(String task, Optional<String> requester) {
         if (requester.isEmpty()) {
             return Optional.of(
                     "Nobody has asked for force in this run, so there is nothing to confirm at '%s'.".formatted(task));
+        }
+        if (ServiceAccounts.isOne(groups)) {
+            return Optional.of(ServiceAccounts.NO_PERSON);
         }
         if (isWhoAsked(person)) {
             return choice.equals(REFUSE)

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.AskedForm;
@@ -101,6 +102,11 @@ public final class TaskQuestions {
             } else if (mayWork) {
                 whyNot = second.refusal(SecondPerson.CONFIRM, reader.name(), reader.groups());
             }
+        }
+        if (ServiceAccounts.isOne(reader.groups())) {
+            choices = choices.stream()
+                    .map(choice -> choice.force() ? choice.refusedBecause(ServiceAccounts.NO_PERSON) : choice)
+                    .toList();
         }
         return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot);
     }

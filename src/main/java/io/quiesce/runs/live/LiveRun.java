@@ -86,7 +86,7 @@ public record LiveRun(
     }
 
     /** Whether the run is active, its clean-up is unfinished, or its cluster is being checked. */
-    boolean mayChange() {
+    public boolean mayChange() {
         return run.isActive() || kept == KeptReason.cleaning || kept == KeptReason.stuck || cluster.checking();
     }
 }

@@ -14,6 +14,8 @@ public final class RunSentences {
     public static final String NEEDS_NODE = "Name the node or the batch: {\"node\": \"…\"}.";
     public static final String SKIP_NEEDS_REASON = "A skip needs a reason: {\"node\": \"…\", \"reason\": \"…\"}.";
     public static final String ENDED_ALREADY = "This run has ended already; there is nothing to abort.";
+    public static final String BEING_ABORTED =
+            "The run is being aborted: its remote work is stopped and what it created is removed.";
     public static final String ABORTED_ALREADY = "This run is being aborted already.";
     public static final String MOVES_ON = "The run moves on just now; ask for the abort again.";
     public static final String GIVING_BACK_NEEDS_REASON =

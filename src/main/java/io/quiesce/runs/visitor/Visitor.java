@@ -1,5 +1,6 @@
 package io.quiesce.runs.visitor;
 
+import io.quiesce.basics.ServiceAccounts;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +47,13 @@ public record Visitor(String person, Set<String> groups) {
 
     public boolean has(Privilege privilege) {
         return groups.stream().anyMatch(privilege::isGrantedTo);
+    }
+
+    /** Refuses a service account. */
+    public void requirePerson() {
+        if (ServiceAccounts.isOne(groups)) {
+            throw RunRefused.notAllowed(ServiceAccounts.NO_PERSON);
+        }
     }
 
     public void require(Privilege privilege) {

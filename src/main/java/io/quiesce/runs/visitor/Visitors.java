@@ -1,5 +1,6 @@
 package io.quiesce.runs.visitor;
 
+import io.quiesce.api.Routes;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
@@ -31,7 +32,8 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
         registry.addInterceptor(requiring(Privilege.SEE_FRONT_PAGE)).addPathPatterns("/");
         registry.addInterceptor(requiring(Privilege.SEE_RUNS))
                 .addPathPatterns(
-                        "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness");
+                        "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness")
+                .addPathPatterns(Routes.RUNS + "/**", Routes.CLUSTERS + "/**");
     }
 
     private HandlerInterceptor requiring(Privilege privilege) {

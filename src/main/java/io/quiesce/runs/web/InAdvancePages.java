@@ -66,6 +66,7 @@ final class InAdvancePages {
             @RequestParam(defaultValue = "") String until,
             Visitor visitor) {
         visitor.require(Privilege.ASK_IN_ADVANCE);
+        visitor.requirePerson();
         List<String> known = failures.clusters();
         if (clusters.isEmpty() || !known.containsAll(clusters)) {
             throw RunRefused.wrong(RunSentences.chooseClusters(known, clusters));

@@ -3,6 +3,7 @@ package io.quiesce.runs.web;
 import io.quiesce.runs.control.KeptCluster;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.control.StuckRun;
+import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -33,8 +34,7 @@ final class RunControlApi {
     @PostMapping(path = "/runs/{runId}/abort", consumes = MediaType.APPLICATION_JSON_VALUE)
     ResponseEntity<ControlReceipt> abort(@PathVariable String runId, @RequestBody ReasonBody request, Visitor visitor) {
         aborts.abort(runId, visitor, request.reason());
-        String text = "The run is being aborted: its remote work is stopped and what it created is removed.";
-        return ResponseEntity.accepted().body(new ControlReceipt(runId, text));
+        return ResponseEntity.accepted().body(new ControlReceipt(runId, RunSentences.BEING_ABORTED));
     }
 
     @PostMapping("/runs/{runId}/retry")

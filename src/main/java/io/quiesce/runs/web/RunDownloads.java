@@ -9,6 +9,7 @@ import io.quiesce.runs.export.RunExportReader;
 import io.quiesce.runs.export.RunExportWriter;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
+import io.quiesce.runs.live.WholePlans;
 import io.quiesce.runs.visitor.RunRefused;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;

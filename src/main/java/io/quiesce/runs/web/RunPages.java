@@ -6,6 +6,7 @@ import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.live.LiveRun;
 import io.quiesce.runs.live.RunReader;
+import io.quiesce.runs.live.WholePlans;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RefusedAttempts;

@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.api.Refusal;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
@@ -18,9 +19,9 @@ import org.springframework.web.servlet.HandlerMapping;
 
 /** Tells programs why a request about runs is refused: JSON, in the shape of the engine's REST. */
 @RestControllerAdvice(
+        basePackages = RunRefusals.API,
         assignableTypes = {
             RunApi.class,
-            ClusterApi.class,
             ReadinessApi.class,
             RunControlApi.class,
             SeriesApi.class,
@@ -31,6 +32,8 @@ import org.springframework.web.servlet.HandlerMapping;
         })
 final class RunRefusals {
 
+    static final String API = "io.quiesce.runs.api";
+
     private final RefusedAttempts attempts;
     private final RunList runs;
 
@@ -39,11 +42,9 @@ final class RunRefusals {
         this.runs = runs;
     }
 
-    record RefusalBody(String type, String message) {}
-
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
-    ResponseEntity<RefusalBody> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
+    ResponseEntity<Refusal> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
         if (request.getMethod().equals("POST")) {
             attempts.keep(runInPath(request), visitor.person(), refused.sentence());
         }
@@ -58,21 +59,21 @@ final class RunRefusals {
     }
 
     @ExceptionHandler
-    ResponseEntity<RefusalBody> unreadable(HttpMessageNotReadableException unreadable) {
+    ResponseEntity<Refusal> unreadable(HttpMessageNotReadableException unreadable) {
         return refusal(HttpStatus.BAD_REQUEST, "The body is not the JSON that was expected: {\"reason\": \"…\"}.");
     }
 
     @ExceptionHandler
-    ResponseEntity<RefusalBody> ofAnotherType(MethodArgumentTypeMismatchException mismatch) {
+    ResponseEntity<Refusal> ofAnotherType(MethodArgumentTypeMismatchException mismatch) {
         String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
         return refusal(
                 HttpStatus.BAD_REQUEST,
                 "'%s' is '%s', expected %s.".formatted(mismatch.getName(), mismatch.getValue(), expected));
     }
 
-    static ResponseEntity<RefusalBody> refusal(HttpStatus status, String sentence) {
+    static ResponseEntity<Refusal> refusal(HttpStatus status, String sentence) {
         return ResponseEntity.status(status)
                 .contentType(MediaType.APPLICATION_JSON)
-                .body(new RefusalBody(status.getReasonPhrase().replace(" ", ""), sentence));
+                .body(new Refusal(status.getReasonPhrase().replace(" ", ""), sentence));
     }
 }

@@ -5,14 +5,11 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Plans;
 import io.quiesce.runs.export.RunCsv;
-import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.RunbookEnd;
-import io.quiesce.runs.history.RunbookEnds;
 import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.StartableRunbooks;
-import io.quiesce.runs.history.Tone;
-import io.quiesce.runs.overview.LongestWaits;
+import io.quiesce.runs.overview.RunTones;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
 import io.quiesce.runs.search.RunSearch.PageOfRuns;
@@ -22,8 +19,6 @@ import java.io.IOException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -46,7 +41,7 @@ final class RunSearchPage {
 
     private final RunSearch search;
     private final RunList runs;
-    private final LongestWaits waits;
+    private final RunTones tones;
     private final StartableRunbooks startable;
     private final Inventory inventory;
     private final Plans plans;
@@ -55,14 +50,14 @@ final class RunSearchPage {
     RunSearchPage(
             RunSearch search,
             RunList runs,
-            LongestWaits waits,
+            RunTones tones,
             StartableRunbooks startable,
             Inventory inventory,
             Plans plans,
             ZoneId zone) {
         this.search = search;
         this.runs = runs;
-        this.waits = waits;
+        this.tones = tones;
         this.startable = startable;
         this.inventory = inventory;
         this.plans = plans;
@@ -77,7 +72,7 @@ final class RunSearchPage {
             PageOfRuns found = search.find(query);
             model.addAttribute("query", query);
             model.addAttribute("found", found);
-            model.addAttribute("tones", tones(found.runs()));
+            model.addAttribute("tones", tones.of(found.runs()));
         } catch (RunRefused refused) {
             response.setStatus(refused.status().value());
             model.addAttribute("refused", refused.sentence());
@@ -85,25 +80,6 @@ final class RunSearchPage {
         }
         addChoices(model);
         return "runs";
-    }
-
-    /** Maps each run's id to its status. */
-    private Map<String, Tone> tones(List<RunFacts> found) {
-        Set<String> broken = waits.stuckRunIds();
-        Set<String> asking = waits.askingRunIds();
-        RunbookEnds ends = startable.ends();
-        return found.stream().collect(Collectors.toMap(RunFacts::id, run -> tone(run, broken, asking, ends)));
-    }
-
-    /** Returns the same status as the run's own page. */
-    private static Tone tone(RunFacts run, Set<String> broken, Set<String> asking, RunbookEnds ends) {
-        if (!run.isActive()) {
-            return run.tone(ends.of(run));
-        }
-        if (broken.contains(run.id())) {
-            return Tone.bad;
-        }
-        return asking.contains(run.id()) ? Tone.waits : Tone.work;
     }
 
     private void addChoices(Model model) {

@@ -1,4 +1,4 @@
-package io.quiesce.runs.web;
+package io.quiesce.runs.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runbooks.approval.PlanViews;
@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads the latest plan of a run with no list cut, for its page and its JSON. Thread-safe. */
 @Component
-final class WholePlans {
+public final class WholePlans {
 
     private final RunList runs;
     private final PlanViews views;
@@ -18,12 +18,12 @@ final class WholePlans {
         this.views = views;
     }
 
-    boolean exists(String runId) {
+    public boolean exists(String runId) {
         return views.of(runId).isPresent();
     }
 
     /** @throws RunRefused if there is no such run, or if it has no plan */
-    JsonNode whole(String runId) {
+    public JsonNode whole(String runId) {
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }

@@ -1,4 +1,4 @@
-package io.quiesce.runs.web;
+package io.quiesce.runs.questions;
 
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param title the heading of the form, or else the name of the task
  * @param plan the plan that the question approves; null for other questions
  */
-record OpenQuestion(
+public record OpenQuestion(
         String run,
         String node,
         String task,

@@ -1,0 +1,190 @@
+package io.quiesce.access.tokens;
+
+import io.quiesce.access.tokens.TokenRows.Row;
+import io.quiesce.api.IssuedToken;
+import io.quiesce.api.TokenEntry;
+import io.quiesce.api.TokenEntry.State;
+import io.quiesce.api.TokenRequest;
+import io.quiesce.basics.Sha256;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/** Issues, checks and revokes tokens. Thread-safe. */
+@Component
+public final class Tokens {
+
+    static final int MAX_NAME = 64;
+    static final int MAX_ACTIVE = 50;
+
+    /** Lets scanners for secrets find a token, and tells it from a password. */
+    private static final String PREFIX = "qsc_";
+
+    private static final int SECRET_BYTES = 32;
+    private static final Pattern SECRET = Pattern.compile(PREFIX + "[0-9a-f]{" + 2 * SECRET_BYTES + "}");
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N} ._-]{1," + MAX_NAME + "}");
+    private static final Duration LISTED_AFTER_END = Duration.ofDays(30);
+
+    private static final Logger log = LoggerFactory.getLogger(Tokens.class);
+
+    private final TokenRows rows;
+    private final Owners owners;
+    private final Clock clock;
+    private final ZoneId zone;
+    private final SecureRandom random = new SecureRandom();
+
+    Tokens(TokenRows rows, Owners owners, Clock clock, ZoneId zone) {
+        this.rows = rows;
+        this.owners = owners;
+        this.clock = clock;
+        this.zone = zone;
+    }
+
+    public static boolean looksLikeOne(String secret) {
+        return SECRET.matcher(secret).matches();
+    }
+
+    /** Returns empty unless this is the secret of an active token. */
+    public Optional<TokenUse> use(String secret) {
+        return rows.withHash(Sha256.of(secret))
+                .filter(row -> state(row) == State.active)
+                .map(row -> new TokenUse(row.id(), row.owner()));
+    }
+
+    public boolean isActive(TokenUse use) {
+        return rows.withId(use.id()).filter(row -> state(row) == State.active).isPresent();
+    }
+
+    /** Returns the tokens that the caller manages, the active ones first. */
+    List<TokenEntry> list(Caller caller) {
+        return rows.notEndedBy(clock.instant().minus(LISTED_AFTER_END)).stream()
+                .filter(row -> caller.manages(row.owner()))
+                .map(this::entry)
+                .sorted(Comparator.comparing(token -> token.state() != State.active))
+                .toList();
+    }
+
+    /** Returns the service accounts for which the caller may issue tokens. */
+    List<String> serviceAccounts(Caller caller) {
+        return caller.isAdministrator() ? owners.serviceAccounts() : List.of();
+    }
+
+    /** @throws TokenRefused if the caller may not, or a value is wrong */
+    IssuedToken issue(Caller caller, TokenRequest request) {
+        String owner = Optional.ofNullable(request.owner())
+                .filter(name -> !name.isEmpty())
+                .orElse(caller.login());
+        caller.mayNotIssueFor(owner, serviceAccounts(caller)).ifPresent(why -> {
+            throw new TokenRefused(HttpStatus.FORBIDDEN, why);
+        });
+        String name = name(Objects.toString(request.name(), "").strip());
+        Instant end = endOfDay(Objects.toString(request.until(), ""));
+        requireRoom(owner, name);
+
+        byte[] bytes = new byte[SECRET_BYTES];
+        random.nextBytes(bytes);
+        String secret = PREFIX + HexFormat.of().formatHex(bytes);
+        Row row = new Row(UUID.randomUUID().toString(), name, owner, caller.login(), clock.instant(), end, null);
+        owners.bind(owner, row.id(), !owner.equals(caller.login()));
+        rows.insert(row, Sha256.of(secret));
+        log.info("{} made the token '{}' of {}", caller.login(), name, owner);
+        return new IssuedToken(entry(row), secret);
+    }
+
+    /** @throws TokenRefused if the caller manages no such token */
+    TokenEntry revoke(Caller caller, String id) {
+        Row row = rows.withId(id)
+                .filter(found -> caller.manages(found.owner()))
+                .orElseThrow(() -> new TokenRefused(HttpStatus.NOT_FOUND, "You have no token '%s'.".formatted(id)));
+        if (rows.revoke(id, caller.login(), clock.instant())) {
+            log.info("{} revoked the token '{}' of {}", caller.login(), row.name(), row.owner());
+        }
+        return entry(rows.withId(id).orElseThrow());
+    }
+
+    LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), zone);
+    }
+
+    LocalDate latestDay() {
+        return today().plusYears(1);
+    }
+
+    private static String name(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw new TokenRefused(
+                    HttpStatus.BAD_REQUEST,
+                    "The name is '%s', expected 1 to %d letters, digits, spaces, dots, hyphens or underscores."
+                            .formatted(name, MAX_NAME));
+        }
+        return name;
+    }
+
+    private Instant endOfDay(String until) {
+        try {
+            LocalDate day = LocalDate.parse(until);
+            if (!day.isBefore(today()) && !day.isAfter(latestDay())) {
+                return day.plusDays(1).atStartOfDay(zone).toInstant();
+            }
+        } catch (DateTimeException noDay) {
+            // refused below
+        }
+        throw new TokenRefused(
+                HttpStatus.BAD_REQUEST,
+                "The last day ('until') is '%s', expected one from %s to %s.".formatted(until, today(), latestDay()));
+    }
+
+    private void requireRoom(String owner, String name) {
+        List<String> active = rows.notEndedBy(clock.instant()).stream()
+                .filter(row -> row.owner().equals(owner) && state(row) == State.active)
+                .map(Row::name)
+                .toList();
+        if (active.contains(name)) {
+            throw new TokenRefused(
+                    HttpStatus.CONFLICT,
+                    "%s has a token '%s' already. Revoke it, or choose another name.".formatted(owner, name));
+        }
+        if (active.size() >= MAX_ACTIVE) {
+            throw new TokenRefused(
+                    HttpStatus.CONFLICT,
+                    "%s has %d active tokens, which is the limit. Revoke one.".formatted(owner, active.size()));
+        }
+    }
+
+    private TokenEntry entry(Row row) {
+        return new TokenEntry(
+                row.id(),
+                row.name(),
+                row.owner(),
+                row.issuedBy(),
+                row.issuedAt(),
+                row.expiresAt(),
+                state(row),
+                row.revokedBy());
+    }
+
+    private State state(Row row) {
+        if (row.revokedBy() != null) {
+            return State.revoked;
+        }
+        if (!clock.instant().isBefore(row.expiresAt())) {
+            return State.expired;
+        }
+        return owners.isBound(row.owner(), row.id()) ? State.active : State.lapsed;
+    }
+}

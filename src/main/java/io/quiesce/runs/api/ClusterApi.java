@@ -1,0 +1,154 @@
+package io.quiesce.runs.api;
+
+import io.quiesce.api.Check;
+import io.quiesce.api.ClusterEntry;
+import io.quiesce.api.Remedy;
+import io.quiesce.api.Routes;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.Caution;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
+import io.quiesce.plan.ClusterState;
+import io.quiesce.runs.live.ClusterNodes;
+import io.quiesce.runs.live.NodeSeen;
+import io.quiesce.runs.visitor.Privilege;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.transcript.Cautions;
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The state of clusters. */
+@RestController
+final class ClusterApi {
+
+    private final Inventory inventory;
+    private final ClusterStatus status;
+    private final Cautions cautions;
+    private final ClusterNodes nodes;
+    private final Leases leases;
+
+    ClusterApi(Inventory inventory, ClusterStatus status, Cautions cautions, ClusterNodes nodes, Leases leases) {
+        this.inventory = inventory;
+        this.status = status;
+        this.cautions = cautions;
+        this.nodes = nodes;
+        this.leases = leases;
+    }
+
+    @Operation(summary = "List the clusters with their last known state. Contacts no host.")
+    @GetMapping(Routes.CLUSTERS)
+    List<ClusterEntry> listClusters() {
+        return entries(inventory.clusters());
+    }
+
+    @Operation(summary = "Read the last known state of a cluster.")
+    @GetMapping(Routes.CLUSTER)
+    ClusterEntry readCluster(@PathVariable String cluster) {
+        return entries(List.of(named(cluster))).get(0);
+    }
+
+    @Operation(summary = "Ask for a new state. Poll the cluster until checking is false.")
+    @PostMapping(Routes.CHECK)
+    @ResponseStatus(HttpStatus.ACCEPTED)
+    ClusterEntry checkCluster(@PathVariable String cluster, Visitor visitor) {
+        visitor.require(Privilege.CHECK);
+        status.request(named(cluster).name(), visitor.person());
+        return readCluster(cluster);
+    }
+
+    private Cluster named(String name) {
+        return inventory.cluster(name).orElseThrow(() -> RunRefused.unknown("cluster", name));
+    }
+
+    private List<ClusterEntry> entries(List<Cluster> clusters) {
+        // first, so that "not checking" never comes with a state from before the check
+        Set<String> checking = status.beingChecked();
+        Map<String, ClusterState> states = status.all();
+        List<Caution> open = cautions.open();
+        Map<String, List<NodeSeen>> seen = nodes.all();
+        Map<String, String> holders = new HashMap<>();
+        leases.all().forEach(lease -> holders.put(lease.cluster(), lease.runId()));
+        return clusters.stream()
+                .map(cluster -> entry(
+                        cluster,
+                        Optional.ofNullable(states.get(cluster.name())),
+                        checking.contains(cluster.name()),
+                        open,
+                        seen.getOrDefault(cluster.name(), List.of()),
+                        holders.get(cluster.name())))
+                .toList();
+    }
+
+    private static ClusterEntry entry(
+            Cluster cluster,
+            Optional<ClusterState> state,
+            boolean checking,
+            List<Caution> open,
+            List<NodeSeen> nodes,
+            @Nullable String heldBy) {
+        return new ClusterEntry(
+                cluster.name(),
+                cluster.stack().id(),
+                state.map(ClusterState::service)
+                        .orElse(ClusterState.Service.UNKNOWN)
+                        .word(),
+                state.map(its -> its.problems().stream()
+                                .map(CheckResult::sentence)
+                                .findFirst()
+                                .orElse(""))
+                        .orElse("The cluster has not been checked yet."),
+                state.map(ClusterState::checkedAt).orElse(null),
+                state.map(ClusterState::lastAnswerAt).orElse(null),
+                checking,
+                remedy(state.flatMap(ClusterState::remedy)),
+                state.stream()
+                        .flatMap(its -> its.checks().stream().map(check -> check(check, its)))
+                        .toList(),
+                open.stream()
+                        .filter(caution -> caution.cluster().equals(cluster.name()))
+                        .map(Caution::text)
+                        .distinct()
+                        .toList(),
+                RunBodies.nodes(nodes),
+                heldBy);
+    }
+
+    private static Check check(CheckResult check, ClusterState state) {
+        return new Check(
+                check.name(),
+                check.subject(),
+                RunBodies.word(check.status()),
+                check.sentence(),
+                check.status() == CheckStatus.OK ? null : state.since(check),
+                items(check.objects()),
+                items(check.nodes()),
+                remedy(Optional.ofNullable(check.remedy())),
+                check.advice(),
+                check.output());
+    }
+
+    private static List<Check.Item> items(List<CheckResult.Item> items) {
+        return items.stream()
+                .map(item -> new Check.Item(item.name(), item.detail()))
+                .toList();
+    }
+
+    private static @Nullable Remedy remedy(Optional<io.quiesce.plan.Remedy> remedy) {
+        return remedy.map(its -> new Remedy(its.runbook(), its.node())).orElse(null);
+    }
+}

@@ -1,0 +1,69 @@
+package io.quiesce.runs.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.api.Routes;
+import io.quiesce.basics.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.ReflectionUtils;
+
+/** Holds {@code openapi.json} to the controllers. {@code -Dopenapi=write} writes it anew. */
+@Tag("slow")
+class OpenApiTest {
+
+    private static final Path FILE = Path.of("src/main/resources/openapi.json");
+
+    @Test
+    void theFileIsWhatTheControllersSay() throws IOException {
+        String described = OpenApi.describe();
+        if ("write".equals(System.getProperty("openapi"))) {
+            Files.writeString(FILE, described);
+        }
+
+        assertThat(Files.readString(FILE))
+                .as("run mvn -Dtest=OpenApiTest -Dopenapi=write test")
+                .isEqualToNormalizingNewlines(described);
+    }
+
+    @Test
+    void describesEachRouteOfTheApiAndNoOther() throws IOException {
+        List<Object> routes = Stream.of(Routes.class.getFields())
+                .map(field -> ReflectionUtils.getField(field, null))
+                .filter(path -> !List.of(Routes.ROOT, Routes.DESCRIPTION).contains(path))
+                .toList();
+
+        List<Object> described = new ArrayList<>();
+        file().path("paths").fieldNames().forEachRemaining(described::add);
+
+        assertThat(described).contains("/api/v1/runs").containsExactlyInAnyOrderElementsOf(routes);
+    }
+
+    @Test
+    void eachOperationHasATypedAnswerAndTypedRefusals() throws IOException {
+        JsonNode file = file();
+
+        assertThat(file.path("paths").valueStream().flatMap(JsonNode::valueStream))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(operation -> {
+                    assertThat(operation.path("summary").asText()).isNotEmpty();
+                    assertThat(operation.path("responses").has("401")).isTrue();
+                    assertThat(operation.path("responses")).allMatch(answer -> answer.findValue("$ref") != null);
+                });
+        assertThat(file.findValuesAsText("$ref"))
+                .allMatch(reference -> !file.at(reference.substring(1)).isMissingNode());
+        assertThat(file.at("/components/securitySchemes").findValuesAsText("scheme"))
+                .containsExactlyInAnyOrder("basic", "bearer");
+    }
+
+    private static JsonNode file() throws IOException {
+        return Json.readTree("the description", Files.readString(FILE));
+    }
+}
