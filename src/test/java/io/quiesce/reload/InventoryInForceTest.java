@@ -1,5 +1,6 @@
 package io.quiesce.reload;
 
+import static io.quiesce.reload.InventoryOnDisk.bmc;
 import static io.quiesce.reload.InventoryOnDisk.cluster;
 import static io.quiesce.reload.InventoryOnDisk.site;
 import static io.quiesce.reload.InventoryOnDisk.text;
@@ -200,9 +201,9 @@ class InventoryInForceTest {
 
     @Test
     void aCopyThatHasBecomeFaultyIsNamedAndDoesNotStopTheStart() throws IOException {
-        Path knownHosts = write(folder.resolve("known"), "");
-        new Engine("first", text(WEB).replaceFirst("known-hosts: '[^']*'", "known-hosts: known")).lock("web", "run");
-        Files.delete(knownHosts);
+        Path certificate = write(folder.resolve("ca.pem"), "");
+        new Engine("first", text(WEB, bmc("ca.pem"))).lock("web", "run");
+        Files.delete(certificate);
 
         Engine restarted = new Engine("first", text(WEB));
         restarted.save(OTHER_WEB);

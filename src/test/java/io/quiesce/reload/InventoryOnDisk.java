@@ -32,6 +32,12 @@ public final class InventoryOnDisk {
                         .collect(Collectors.joining());
     }
 
+    /** A BMC for the last node. The inventory is faulty while the certificate's file is missing. */
+    public static String bmc(String certificate) {
+        return "          power: { redfish: { url: 'https://127.0.0.1:2443', user: u, password-env: P, certificate: %s } }\n"
+                .formatted(certificate);
+    }
+
     public static String site(String name, String tiers) {
         return "  sites: [{ name: %s, tiers: %s }]\n".formatted(name, tiers);
     }

@@ -1,5 +1,6 @@
 package io.quiesce.inventory.yaml;
 
+import static io.quiesce.reload.InventoryOnDisk.bmc;
 import static io.quiesce.reload.InventoryOnDisk.cluster;
 import static io.quiesce.reload.InventoryOnDisk.text;
 import static io.quiesce.reload.InventoryOnDisk.write;
@@ -103,7 +104,7 @@ class WatchedInventoryTest {
 
     @Test
     void anUnchangedTextIsReadAgainForTheFilesThatItNames() {
-        write(file, THREE.replaceFirst("known-hosts: '[^']*'", "known-hosts: later"));
+        write(file, THREE + bmc("later"));
         assertThat(faultAfterPolls()).contains("later");
 
         write(folder.resolve("later"), "");
