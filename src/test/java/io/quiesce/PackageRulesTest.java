@@ -115,7 +115,7 @@ class PackageRulesTest {
                         "switching power is a verb on a node, whoever asks for it"),
                 new Knowledge(
                         "transcript",
-                        List.of("command", "plan"),
+                        List.of("command", "plan", "secrets"),
                         List.of(
                                 JACKSON,
                                 "org.flywaydb.core.api..",
@@ -149,7 +149,7 @@ class PackageRulesTest {
                         "how far a series has come is told from its child runs, whatever they do"),
                 new Knowledge(
                         "execution",
-                        List.of("command", "inventory", "lease", "plan", "transcript"),
+                        List.of("command", "inventory", "lease", "plan", "secrets", "transcript"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",
@@ -171,6 +171,7 @@ class PackageRulesTest {
                                 "power",
                                 "reload",
                                 "runbooks",
+                                "secrets",
                                 "series",
                                 "transcript",
                                 "execution"),

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  *     take effect after the deadline
  * @param hostLocale whether the line runs in the locale of the node's login, rather than with {@code LC_ALL=C}
  * @param script the script that the first word of the line names; the runner brings it to the node
+ * @param byUser whether the line comes from a diagram or the inventory. Only such a line gets the secrets that it names
  */
 @Sends(value = "test -d", source = "POSIX")
 public record Command(
@@ -29,7 +30,9 @@ public record Command(
         Kind kind,
         Duration deadline,
         boolean hostLocale,
-        Optional<ScriptCall> script) {
+        Optional<ScriptCall> script,
+        boolean byUser,
+        CommandSecrets secrets) {
 
     /** Where a node keeps the directory of each act, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
@@ -84,7 +87,7 @@ public record Command(
 
     /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
     public Command(String id, String line, String input, Kind kind, Duration deadline) {
-        this(id, line, input, kind, deadline, false, Optional.empty());
+        this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE);
     }
 
     public static Command read(String id, String line, Duration deadline) {
@@ -109,22 +112,31 @@ public record Command(
 
     /** The same command, given this text on standard input. */
     public Command withInput(String text) {
-        return new Command(id, line, text, kind, deadline, hostLocale, script);
+        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets);
     }
 
     /** The same command under another id. */
     public Command withId(String otherId) {
-        return new Command(otherId, line, input, kind, deadline, hostLocale, script);
+        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets);
     }
 
     /** The same command, with the script that its first word names. */
     public Command withScript(ScriptCall call) {
-        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call));
+        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets);
     }
 
     /** The same command in the node's own locale: for a line that a user wrote and whose output is not parsed. */
     public Command inHostLocale() {
-        return new Command(id, line, input, kind, deadline, true, script);
+        return new Command(id, line, input, kind, deadline, true, script, true, secrets);
+    }
+
+    /** The same command, as a line that a user wrote. */
+    public Command fromUser() {
+        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets);
+    }
+
+    public Command withSecrets(CommandSecrets given) {
+        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given);
     }
 
     /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */

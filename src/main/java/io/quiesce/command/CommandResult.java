@@ -80,6 +80,8 @@ public sealed interface CommandResult {
         BROKEN,
         /** A script said that it cannot do its work on this node, and has changed nothing. */
         NOT_HERE,
+        /** The command names a secret that cannot be had. */
+        NO_SECRET,
         /** The caller was told to stop before the command was sent. */
         CANCELLED;
 

@@ -190,10 +190,14 @@ public final class FilledLine {
         return values.stream().map(FilledLine::argument).collect(Collectors.joining(" "));
     }
 
-    /** Quotes every value. Even a plain word can be shell syntax, such as {@code if}, or {@code 2} before {@code >}. */
+    /**
+     * Quotes every value. Even a plain word can be shell syntax, such as {@code if}, or {@code 2} before {@code >}. The
+     * variable of a secret is split by empty quotes, so that a value cannot name a secret.
+     */
     private static String argument(String value) {
         String quoted = CommandLine.quote(value);
-        return quoted.equals(value) ? "'" + value + "'" : quoted;
+        return (quoted.equals(value) ? "'" + value + "'" : quoted)
+                .replace(CommandSecrets.PREFIX, CommandSecrets.PREFIX + "''");
     }
 
     private boolean standsAlone(LinePlaceholder place) {

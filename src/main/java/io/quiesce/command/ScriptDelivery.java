@@ -51,7 +51,8 @@ public final class ScriptDelivery {
                         command.kind(),
                         command.deadline(),
                         command.hostLocale(),
-                        Optional.empty()))
+                        Optional.empty(),
+ command.byUser(), command.secrets()))
                 .orElse(command);
     }
 

@@ -43,7 +43,7 @@ final class StepEndings {
             return backOff(item);
         }
         KeptOutcome kept = outcome instanceof Outcome.Failed failed
-                ? KeptOutcome.of(failed.learned(), failed.failure())
+                ? KeptOutcome.of(failed.learned(), failed.failure().masked())
                 : KeptOutcome.of((Outcome.Done) outcome, null);
         if (rows.end(item.id(), Json.write(kept))) {
             tokens.move(item.id());

@@ -1,5 +1,10 @@
 package io.quiesce.hosts;
 
+import io.quiesce.inventory.Cluster;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Label;
@@ -44,6 +49,13 @@ public final class Applications {
                                 "whether the application %s runs is not known: %s"
                                         .formatted(application.name(), Reading.endingText(exited)),
                                 exited));
+    }
+
+    /** Returns the lines that a change of these applications sends, by application. */
+    public static Map<String, String> lines(Cluster cluster, Collection<String> names, Function<Application, String> change) {
+        return cluster.applications().stream()
+                .filter(application -> names.contains(application.name()))
+                .collect(Collectors.toMap(Application::name, one -> one.running() + "\n" + change.apply(one)));
     }
 
     public static Command halt(Application application) {

@@ -1,5 +1,6 @@
 package io.quiesce.power;
 
+import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Ipmi;
@@ -70,7 +71,8 @@ public final class PowerControls {
             return new RedfishSystem(redfish, secrets, client(redfish.certificate()), request, mayAct);
         }
         if (power instanceof Ipmi ipmi) {
-            return unlessOvertaken(new IpmiController(ipmi, secrets, ipmitool(ipmi, node.ssh()), System::nanoTime));
+            PowerDriver driver = new IpmiController(ipmi, secrets, ipmitool(ipmi, node.ssh()), System::nanoTime);
+            return afterFetching(ipmi.password(), unlessOvertaken(driver));
         }
         if (power instanceof WakeOnLan packet) {
             return unlessOvertaken(new MagicPacket(packet));
@@ -78,6 +80,18 @@ public final class PowerControls {
         String why =
                 node.name() + " has no power control that can be asked: a person has to look and to press its button";
         return (request, id, limit) -> PowerRequestFailed.refused(why).result();
+    }
+
+    /** A store may take long to answer, and that must not delay a request that has passed {@code mayAct}. */
+    private PowerDriver afterFetching(SecretSource password, PowerDriver driver) {
+        return (request, id, limit) -> {
+            try {
+                Secret.read(password, secrets);
+            } catch (PowerRequestFailed e) {
+                return e.result();
+            }
+            return driver.ask(request, id, limit);
+        };
     }
 
     private PowerDriver unlessOvertaken(PowerDriver driver) {

@@ -1,5 +1,8 @@
 package io.quiesce.secrets;
 
+import java.util.TreeSet;
+import java.util.Objects;
+import java.util.Optional;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;
@@ -29,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SecretFetcher {
 
-    static final int MAX_BYTES = 64 * 1024;
+    /** Keeps the environment of a command within what {@code ps} prints of it. */
+    static final int MAX_BYTES = 16 * 1024;
+
     static final Duration REUSE = Duration.ofSeconds(30);
     static final Duration REUSE_OF_FAILURE = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -57,20 +62,42 @@ public final class SecretFetcher {
      * @param noun what a message calls it, such as {@code password}
      */
     public String firstLine(SecretSource source, String noun) throws SecretUnavailable {
-        return fetch(source, noun, false, false);
+        return fetch(source, noun, false);
     }
 
-    /** Fetches a value that may have several lines. The line ends at its end are dropped. */
+    /** Fetches a value for commands. It may have several lines; the line ends at its end are dropped. */
     public String whole(SecretSource source) throws SecretUnavailable {
-        return fetch(source, SECRET, true, false);
+        String value = fetch(source, SECRET, true);
+        if (!SecretMask.isLongEnough(value)) {
+            throw new SecretUnavailable(
+                    Fault.TOO_SHORT,
+                    "it is too short to be masked, expected %d characters besides blanks, quotes and backslashes"
+                            .formatted(SecretMask.MIN_LENGTH));
+        }
+        return value;
     }
 
-    /** Like {@link #whole}, but fails unless the store answers now. */
-    public String wholeAnew(SecretSource source) throws SecretUnavailable {
-        return fetch(source, SECRET, true, true);
+    /** Says why a command failed when {@link #whole} last ran it; empty if it did not. */
+    public Optional<String> outage(SecretSource source) {
+        return Optional.ofNullable(commands.get(List.of(source, SECRET, true)))
+                .map(last -> last.failure)
+                .map(SecretUnavailable::why);
     }
 
-    private String fetch(SecretSource source, String noun, boolean whole, boolean anew) throws SecretUnavailable {
+    /** Looks up one of a cluster's secrets. */
+    public static SecretSource source(Map<String, SecretSource> secrets, String name) throws SecretUnavailable {
+        SecretSource source = secrets.get(name);
+        if (source == null) {
+            throw new SecretUnavailable(
+                    Fault.MISSING,
+                    secrets.isEmpty()
+                            ? "the inventory has no secrets for this cluster"
+                            : "the inventory names only " + String.join(", ", new TreeSet<>(secrets.keySet())));
+        }
+        return source;
+    }
+
+    private String fetch(SecretSource source, String noun, boolean whole) throws SecretUnavailable {
         if (source instanceof SecretVariable variable) {
             String value = environment.getOrDefault(variable.name(), "");
             if (value.isEmpty()) {
@@ -87,7 +114,7 @@ public final class SecretFetcher {
         }
         String subject = "the %s command".formatted(noun);
         return commands.computeIfAbsent(List.of(source, noun, whole), any -> new LastFetch())
-                .get(subject, anew, () -> {
+                .get(subject, () -> {
                     byte[] out = StoreCommand.run((SecretCommand) source, environment, timeout, subject);
                     return value(out, whole, "the output of " + subject);
                 });
@@ -149,10 +176,10 @@ public final class SecretFetcher {
 
         private final ReentrantLock lock = new ReentrantLock();
         private @Nullable String value;
-        private @Nullable SecretUnavailable failure;
+        private volatile @Nullable SecretUnavailable failure;
         private long validUntil = nanoTime.getAsLong();
 
-        String get(String subject, boolean anew, Fetch fetch) throws SecretUnavailable {
+        String get(String subject, Fetch fetch) throws SecretUnavailable {
             try {
                 lock.lockInterruptibly();
             } catch (InterruptedException e) {
@@ -160,13 +187,13 @@ public final class SecretFetcher {
                 throw new SecretUnavailable(Fault.INTERRUPTED, subject + " was interrupted");
             }
             try {
-                if (anew || nanoTime.getAsLong() - validUntil >= 0) {
+                if (nanoTime.getAsLong() - validUntil >= 0) {
                     renew(fetch);
                 }
-                if (failure != null && (anew || value == null)) {
-                    throw failure;
+                if (value == null) {
+                    throw Objects.requireNonNull(failure);
                 }
-                return String.valueOf(value);
+                return value;
             } finally {
                 lock.unlock();
             }

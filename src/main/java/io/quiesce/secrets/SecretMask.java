@@ -1,12 +1,13 @@
 package io.quiesce.secrets;
 
+import io.quiesce.command.CommandSecrets;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Replaces secrets in text by asterisks. Thread-safe.
+ * Replaces secrets in text by {@value CommandSecrets#MASKED}. Thread-safe.
  *
  * <p>White space, quotes and backslashes are ignored in both secret and text. So a secret is found when it is wrapped
  * over lines, or quoted for JSON or a shell any number of times. The text keeps its line breaks.
@@ -15,8 +16,6 @@ public final class SecretMask {
 
     /** Every secret that this process has fetched. It is static, because the log is. */
     public static final SecretMask KNOWN = new SecretMask();
-
-    public static final String STARS = "****";
 
     /** A shorter value, such as {@code admin}, occurs in ordinary text. Masking it there would give it away. */
     static final int MIN_LENGTH = 6;
@@ -28,6 +27,9 @@ public final class SecretMask {
 
     /** The forms without ignored characters, by their beginning. So the time for a text does not grow with their number. */
     private final Map<Long, Set<String>> forms = new ConcurrentHashMap<>();
+
+    /** Spares the look-up at most places of a text. */
+    private final boolean[] isSlotTaken = new boolean[1 << Character.SIZE];
 
     SecretMask() {}
 
@@ -43,6 +45,7 @@ public final class SecretMask {
                 for (int at = 0; at < MIN_LENGTH; at++) {
                     key = shifted(key, bare.charAt(at));
                 }
+                isSlotTaken[slot(key)] = true;
                 forms.computeIfAbsent(key, any -> ConcurrentHashMap.newKeySet()).add(bare);
             }
         }
@@ -99,7 +102,7 @@ public final class SecretMask {
             if (!isIgnored(one)) {
                 places[count++ % MIN_LENGTH] = at;
                 key = shifted(key, one);
-                Set<String> alike = forms.get(key);
+                Set<String> alike = isSlotTaken[slot(key)] ? forms.get(key) : null;
                 if (alike != null && count >= MIN_LENGTH) {
                     int from = places[count % MIN_LENGTH];
                     alike.forEach(form -> hidden.set(from, endOf(form, text, from)));
@@ -132,9 +135,13 @@ public final class SecretMask {
         for (int from = hidden.nextSetBit(0); from >= 0; from = hidden.nextSetBit(end)) {
             masked.append(text, end, from);
             end = hidden.nextClearBit(from);
-            masked.append(text.substring(from, end).replaceAll("[^\r\n]+", STARS));
+            masked.append(text.substring(from, end).replaceAll("[^\r\n]+", CommandSecrets.MASKED));
         }
         return masked.append(text, end, text.length()).toString();
+    }
+
+    private static int slot(long key) {
+        return (int) ((key * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - Character.SIZE));
     }
 
     private static long shifted(long key, char next) {

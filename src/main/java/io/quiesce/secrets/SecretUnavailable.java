@@ -11,6 +11,8 @@ public final class SecretUnavailable extends Exception {
         UNREADABLE,
         EMPTY,
         TOO_LARGE,
+        /** A value for commands is too short to be masked. */
+        TOO_SHORT,
         /** The value is not UTF-8, or holds a NUL, which no environment variable can carry. */
         NOT_TEXT,
         /** The command ended with an exit code other than 0. */

@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -18,13 +19,15 @@ record ActLaunch(Command command, boolean sudo) {
     private static final Duration WAIT_FOR_LONG_ACT = Duration.ofMillis(500);
     // a shutdown command waits one second before the host accepts or refuses it
     private static final Duration WAIT_FOR_LAST_ACT = Duration.ofMillis(2500);
+    private static final Output WITHHELD = Output.of(CommandSecrets.MASKED
+            + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
 
     /** @param forgottenIds the acts whose directories the launch removes first */
     ExecRequest request(int outputCapBytes, Set<String> forgottenIds) {
         // the node keeps up to sixteen times the cap on disk
         int cap = Math.min(outputCapBytes, SshSettings.ACT_OUTPUT_CAP_BYTES);
         String script = Scripts.launch(command, waitOnNode(), cap, sudo, forgottenIds);
-        return new ExecRequest(script, command.input(), cap + LaunchReply.ROOM);
+        return new ExecRequest(script, command.secrets().inputLine() + command.input(), cap + LaunchReply.ROOM);
     }
 
     Duration longestWait() {
@@ -44,6 +47,9 @@ record ActLaunch(Command command, boolean sudo) {
             return new NotStarted(
                     Reason.BROKEN, "%s cannot keep the command: %s".formatted(reply.endpoint(), refused.why()));
         }
+        if (status instanceof LaunchReply.ActAbsent) {
+            return new NotStarted(Reason.NO_SECRET, command.secrets().missing().orElse("a secret cannot be had"));
+        }
         boolean startIsSuccess = command.kind() == Command.Kind.LAST_ACT || command.kind() == Command.Kind.LONG_ACT;
         if (status instanceof LaunchReply.ActRemovedItself
                 || (status instanceof LaunchReply.ActLaunched && startIsSuccess)) {
@@ -61,9 +67,15 @@ record ActLaunch(Command command, boolean sudo) {
             return new ConnectionLost(reply.endpoint() + ": " + why, Output.EMPTY, Output.EMPTY, true);
         }
         if (status instanceof LaunchReply.ActExited ended) {
-            return new Exited(ended.code(), ended.out(), ended.err());
+            return command.secrets().maskable().containsAll(ended.tags())
+                    ? new Exited(ended.code(), ended.out(), ended.err())
+                    : new Exited(ended.code(), withheld(ended.out()), withheld(ended.err()));
         }
         return resultWithoutStatus(reply);
+    }
+
+    private static Output withheld(Output output) {
+        return output.bytes() == 0 ? output : WITHHELD;
     }
 
     private CommandResult resultWithoutStatus(ExecReply reply) {

@@ -15,4 +15,10 @@ record ExecRequest(String line, String input, int cap, @Nullable String startMar
     ExecRequest(String line, String input, int cap) {
         this(line, input, cap, null);
     }
+
+    /** Without the input, which may hold secrets. */
+    @Override
+    public String toString() {
+        return line;
+    }
 }

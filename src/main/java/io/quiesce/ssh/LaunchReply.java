@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import java.util.List;
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.Output;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,20 @@ import java.util.regex.Pattern;
 /** The parsed reply of an act's launch script. */
 sealed interface LaunchReply {
 
-    /** The act ended with this code and left these streams. */
-    record ActExited(int code, Output out, Output err) implements LaunchReply {}
+    /**
+     * The act ended with this code and left these streams.
+     *
+     * @param tags those of the secrets with which it was started
+     */
+    record ActExited(int code, Output out, Output err, List<String> tags) implements LaunchReply {
+
+        ActExited(int code, Output out, Output err) {
+            this(code, out, err, List.of());
+        }
+    }
+
+    /** The launch was only to attach, and the act has not been started. */
+    record ActAbsent() implements LaunchReply {}
 
     /** The act was started, by this call or an earlier one, and its end was not seen. */
     record ActLaunched() implements LaunchReply {}
@@ -32,7 +45,7 @@ sealed interface LaunchReply {
     int ROOM = 16 * 1024;
 
     Pattern STATUS_LINE =
-            Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|exited)(?: (.*))?$");
+            Pattern.compile("(?md)^quiesce (started|attached|refused|running|lost|gone|absent|tags|exited)(?: (.*))?$");
     Pattern END = Pattern.compile("(\\d{1,3}) (\\d+) ([0-9a-f]{64}|-) (\\d+) ([0-9a-f]{64}|-)");
 
     /** Reads the beginning of both streams. */
@@ -41,28 +54,33 @@ sealed interface LaunchReply {
         String text = new String(out, StandardCharsets.ISO_8859_1);
         Matcher status = STATUS_LINE.matcher(text);
         LaunchReply reply = new Silent();
+        List<String> tags = List.of();
         while (status.find()) {
-            if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
-                return ofLastStatus(status, out, err);
+            if (status.group(1).equals("tags")) {
+                // a file that a full disk left empty gives a tag that nobody knows
+                tags = List.of(String.valueOf(status.group(2)).split(" "));
+            } else if (!status.group(1).equals("started") && !status.group(1).equals("attached")) {
+                return ofLastStatus(status, out, err, tags);
             }
             reply = new ActLaunched();
         }
         return reply;
     }
 
-    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err) {
+    private static LaunchReply ofLastStatus(Matcher status, byte[] out, byte[] err, List<String> tags) {
         String rest = status.group(2) == null ? "" : status.group(2);
         return switch (status.group(1)) {
             case "refused" ->
                 new LaunchRefused(new String(rest.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
             case "lost" -> new Lost();
             case "gone" -> new ActRemovedItself();
-            case "exited" -> ended(rest, out, status.end() + 1, err);
+            case "absent" -> new ActAbsent();
+            case "exited" -> ended(rest, out, status.end() + 1, err, tags);
             default -> new ActLaunched();
         };
     }
 
-    private static LaunchReply ended(String words, byte[] out, int from, byte[] err) {
+    private static LaunchReply ended(String words, byte[] out, int from, byte[] err, List<String> tags) {
         Matcher end = END.matcher(words);
         if (!end.matches()) {
             return new ActLaunched();
@@ -71,7 +89,7 @@ sealed interface LaunchReply {
         return new ActExited(
                 Integer.parseInt(end.group(1)),
                 output(out, start, Long.parseLong(end.group(2)), end.group(3)),
-                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)));
+                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)), tags);
     }
 
     private static int begin(byte[] err) {

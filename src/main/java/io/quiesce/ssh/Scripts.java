@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
 import io.quiesce.command.ScriptDelivery;
@@ -126,7 +127,7 @@ final class Scripts {
             """);
 
     // Starts an act or attaches to it. An act that ends without writing its pid never ran, and is reported as lost. A
-    // timer that has fired is not killed, because its pid may have been reused.
+    // timer that has fired is not killed, because its pid may have been reused. Without $start it only attaches.
     private static final String LAUNCH = oneLine(
                     """
             set -- $QUIESCE_ARGS; id=$1; size=$2; limit=$3; polls=$4; cap=$5; kind=$6; shift 6; n=0; PATHS
@@ -136,7 +137,8 @@ final class Scripts {
             if [ "$size" -gt 0 ]; then
             m=$({ cat > "$i"; } 2>&1) && [ "$(wc -c < "$i")" -eq "$size" ]
             || { rm -f "$i"; echo "quiesce refused the input did not arrive whole${m:+: $m}"; exit 1; }; fi;
-            if m=$(mkdir "$d" 2>&1); then
+            if [ -n "$start" ] && m=$(mkdir "$d" 2>&1); then
+            [ -z "$tags" ] || echo $tags > "$d/tags";
             if [ "$size" -gt 0 ]; then mv "$i" "$d/in"; else : > "$d/in"; fi;
             rung=; trap 'rung=1' URG; TIMER t=$!;
             QUIESCE_COMMAND=$id QUIESCE_ARGS="$d $u $kind $cap" QUIESCE_SH=$QUIESCE_LEADER setsid sh -c RUN_AS_TOP
@@ -149,6 +151,7 @@ final class Scripts {
             if [ -n "$p" ]; then q=$p; p=$id; r=; s=;
             for z in $(FIND); do if [ "${z%/*}" = "$q" ] || [ $z = unknown/ps ]; then s=1; fi; done;
             if [ -z "$s" ] && [ -d "$d" ] && [ ! -s "$d/rc" ]; then echo "quiesce lost"; exit 0; fi; fi;
+            elif [ -z "$start" ]; then rm -f "$i"; echo "quiesce absent"; exit 0;
             else rm -f "$i"; echo "quiesce refused $m"; exit 1; fi;
             while [ ! -s "$d/rc" ]; do
             if [ ! -d "$d" ]; then
@@ -162,6 +165,7 @@ final class Scripts {
             n=$((n + 1)); if [ $n -le 20 ]; then sleep 0.05 || sleep 1; else sleep 0.2 || sleep 1; fi;
             done;
             read rc < "$d/rc";
+            if [ -f "$d/tags" ]; then read tags < "$d/tags"; echo "quiesce tags $tags"; fi;
             t="quiesce exited $rc";
             for f in out err; do
             n=0; h=; if [ -s "$d/$f" ]; then n=$(wc -c < "$d/$f"); fi;
@@ -204,7 +208,7 @@ final class Scripts {
     static String read(Command command, boolean sudo) {
         return AnyShell.line(
                 export(CommandLine.MARK, command.id())
-                        + export("QUIESCE_SH", BEGIN + PATHS + localized(command))
+                        + export("QUIESCE_SH", BEGIN + PATHS + command.secrets().receiver() + localized(command))
                         + RUN_AS_TOP,
                 sudo);
     }
@@ -219,10 +223,17 @@ final class Scripts {
                 String.valueOf(cap),
                 command.kind().name()));
         arguments.addAll(directories(forgotten));
+        CommandSecrets secrets = command.secrets();
+        // the secrets are read before the rest of the input goes to a file, and the act inherits them
+        String prologue = "%sstart=%s; tags=%s; "
+                .formatted(
+                        secrets.receiver(),
+                        secrets.missing().isEmpty() ? "1" : "",
+                        CommandLine.quote(String.join(" ", secrets.tags())));
         return AnyShell.line(
                 export("QUIESCE_LEADER", LEADER)
                         + export("QUIESCE_LINE", localized(command))
-                        + script(LAUNCH, arguments),
+                        + script(prologue + LAUNCH, arguments),
                 sudo);
     }
 

@@ -1,5 +1,8 @@
 package io.quiesce.start;
 
+import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.secrets.SecretProblem;
+import io.quiesce.secrets.SecretRunner;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.command.CommandRunner;
@@ -125,14 +128,25 @@ class Assembly {
         return new PowerControls(System.getenv(), shells::runOn, presence::mayAct);
     }
 
+    /** Runs no command of a store here, since that could hold up the start. */
+    @Bean
+    SecretFetcher secretFetcher(Inventory inventory) {
+        SecretFetcher fetcher = new SecretFetcher(System.getenv());
+        Runnable warn = () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> LOG.warn("{}", problem.text()));
+        warn.run();
+        return fetcher;
+    }
+
     @Bean
     CommandRunner wire(
             @Qualifier("shells") SshCommandRunner shells,
             SeenNodes seen,
             Inventory inventory,
             PowerControls controls,
+            SecretFetcher secrets,
             PrometheusRegistry figures) {
-        return new MeasuredRunner(new PoweredRunner(seen.watching(shells), inventory, controls), figures);
+        CommandRunner withSecrets = new SecretRunner(seen.watching(shells), inventory, secrets);
+        return new MeasuredRunner(new PoweredRunner(withSecrets, inventory, controls), figures);
     }
 
     @Bean(destroyMethod = "shutdownNow")

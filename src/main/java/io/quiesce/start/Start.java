@@ -47,6 +47,7 @@ public final class Start {
                 new PrivateFiles(),
                 new LabWithoutInventory(),
                 new DatabaseAddress(),
+                new MaskedLog(),
                 new RepeatedTrouble());
         spring.run(arguments.forSpring().toArray(String[]::new));
     }

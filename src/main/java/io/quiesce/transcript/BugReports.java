@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.secrets.SecretMask;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -60,19 +61,25 @@ public final class BugReports {
     }
 
     private void insert(String runId, int number, boolean masked, Instant begun, BugReportText form) {
-        String title = form.title().substring(0, Math.min(form.title().length(), MAX_TITLE));
+        String whole = storable(form.title());
+        String title = whole.substring(0, Math.min(whole.length(), MAX_TITLE));
         String sql =
                 """
                 insert into bug_report (root_id, no, masked, begun_at, made_at, title, markdown)
                 values (?, ?, ?, ?, ?, ?, ?)""";
         jdbc.sql(sql)
                 .params(runId, number, masked, begun.atOffset(ZoneOffset.UTC))
-                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, Transcript.storable(form.markdown()))
+                .params(Instant.now(clock).atOffset(ZoneOffset.UTC), title, storable(form.markdown()))
                 .update();
         new TreeMap<>(form.logs()).forEach((path, text) -> jdbc.sql(
                         "insert into bug_report_log (root_id, no, masked, path, text) values (?, ?, ?, ?, ?)")
-                .params(runId, number, masked, path, Transcript.storable(text))
+                .params(runId, number, masked, path, storable(text))
                 .update());
+    }
+
+    /** Neither form holds a known secret. */
+    private static String storable(String text) {
+        return Transcript.storable(SecretMask.KNOWN.hide(text));
     }
 
     /** The reports of a run, the newest first. */

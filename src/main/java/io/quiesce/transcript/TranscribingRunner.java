@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.secrets.MaskedResults;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.NotStarted;
@@ -163,7 +164,7 @@ public final class TranscribingRunner implements CommandRunner {
             return cancellation();
         }
         CommandResult result = sending.get();
-        transcript.recordEnd(origin, target, command, number.getAsLong(), result);
+        transcript.recordEnd(origin, target, command, number.getAsLong(), MaskedResults.whole(result));
         return result;
     }
 

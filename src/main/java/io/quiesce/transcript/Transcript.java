@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.secrets.SecretMask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -361,9 +362,10 @@ public final class Transcript {
 
     /** Adds a sentence to a run, in the caller's transaction if there is one. */
     public void note(String runId, String text) {
+        String masked = SecretMask.KNOWN.hide(text);
         write(() -> {
-            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(text));
-            words.keep(runId, Words.withNumbers(text));
+            update("insert into note (root_id, noted_at, text) values (?, ?, ?)", runId, now(), cut(masked));
+            words.keep(runId, Words.withNumbers(masked));
         });
     }
 

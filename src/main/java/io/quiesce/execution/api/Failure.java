@@ -1,5 +1,6 @@
 package io.quiesce.execution.api;
 
+import io.quiesce.secrets.SecretMask;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,12 @@ public record Failure(
                 silent,
                 notDown,
                 code);
+    }
+
+    /** Returns a copy without the known secrets, which may stand in what a built-in step quotes from a host. */
+    public Failure masked() {
+        SecretMask mask = SecretMask.KNOWN;
+        return new Failure(step, node, command, mask.hide(output), mask.hide(text), whatSkipMeans, objects, unclear, silent, notDown, code);
     }
 
     /** Returns the step and what went wrong, for people who are not shown the whole failure. */

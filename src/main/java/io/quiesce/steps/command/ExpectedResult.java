@@ -1,5 +1,6 @@
 package io.quiesce.steps.command;
 
+import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.CommandResult.Exited;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
         List<String> values = answer.of(exited).values();
         if (values.stream().anyMatch(value -> value.indexOf(NOT_UTF_8) >= 0)) {
             throw new IllegalArgumentException("its answer is not UTF-8, so a later command would get another text");
+        }
+        if (values.stream().anyMatch(value -> value.contains(CommandSecrets.MASKED))) {
+            throw new IllegalArgumentException("its answer may hold a secret and is masked, so it cannot be kept");
         }
         int length = String.join(" ", values).length();
         if (length > MAX_ANSWER) {

@@ -106,7 +106,7 @@ public final class RunScripts {
             Command whole = scripts.calledBy(command.line())
                     .map(script -> command.withScript(call(script, target)))
                     .orElse(command);
-            return context.runner().run(target, whole);
+            return context.runner().run(target, whole.fromUser());
         }
 
         @Override

@@ -48,6 +48,7 @@ public final class HostCheck {
     private final RunningApplications applications;
     private final PresenceProbe presenceProbe;
     private final PlannedReboots reboots;
+    private final NeededSecrets secrets;
 
     HostCheck(
             ChosenNodes nodes,
@@ -60,7 +61,7 @@ public final class HostCheck {
             EngineHost engineHost,
             RunningApplications applications,
             PresenceProbe presenceProbe,
-            PlannedReboots reboots) {
+            PlannedReboots reboots, NeededSecrets secrets) {
         this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
@@ -72,6 +73,7 @@ public final class HostCheck {
         this.applications = applications;
         this.presenceProbe = presenceProbe;
         this.reboots = reboots;
+        this.secrets = secrets;
     }
 
     /**
@@ -82,7 +84,13 @@ public final class HostCheck {
      */
     public List<Finding> addTo(
             List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff) {
-        return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false).stream())
+        return addTo(ofStack, context, answering, goingOff, Map.of());
+    }
+
+    /** @param linesOfStack the inventory's command lines that the stack's own steps send, by a name for them */
+    public List<Finding> addTo(
+            List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff, Map<String, String> linesOfStack) {
+        return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false, linesOfStack).stream())
                 .sorted()
                 .toList();
     }
@@ -91,16 +99,17 @@ public final class HostCheck {
     public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
         List<String> all =
                 PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
-        return check(context, all, List.of(), mayBeOff).stream().sorted().toList();
+        return check(context, all, List.of(), mayBeOff, Map.of()).stream().sorted().toList();
     }
 
     private List<Finding> check(
-            StepContext context, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff) {
+            StepContext context, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff, Map<String, String> linesOfStack) {
         String runId = context.runId();
         CommandRunner runner = context.runner();
         RunScope scope = RunScope.of(context);
         List<DrawnAct> acts = diagrams.of(runId).acts();
         List<Finding> findings = new ArrayList<>(diagramFindings.of(runId));
+        findings.addAll(secrets.findings(runId, scope.cluster(), acts, linesOfStack));
         Map<Target, InspectedHost> up = new TreeMap<>();
         Set<String> rebooting = PlannedReboots.nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope);
         NeededPrograms programs = new NeededPrograms(acts, scope);

@@ -59,7 +59,9 @@ public final class LeavePlanner {
                 .toList();
         List<Finding> ofStack =
                 reboots ? RebootFindings.of(cluster, survey, plan) : LeaveFindings.of(cluster, survey, plan);
-        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of());
+        Map<String, String> lines = Applications.lines(
+                cluster, plan.applications(), one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
+        List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of(), lines);
         SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots);
         ShownPlan shown =
                 plans.keep(context.runId(), surveyed, step, LeaveWording.view(lease, surveyed, survey.openness()));
