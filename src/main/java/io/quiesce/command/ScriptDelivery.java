@@ -52,7 +52,8 @@ public final class ScriptDelivery {
                         command.deadline(),
                         command.hostLocale(),
                         Optional.empty(),
- command.byUser(), command.secrets()))
+                        command.byUser(),
+                        command.secrets()))
                 .orElse(command);
     }
 

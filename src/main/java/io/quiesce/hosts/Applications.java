@@ -1,10 +1,5 @@
 package io.quiesce.hosts;
 
-import io.quiesce.inventory.Cluster;
-import java.util.Collection;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Label;
@@ -13,7 +8,12 @@ import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The inventory's command lines for applications. They run in the locale of the host, and only their exit codes count. */
 public final class Applications {
@@ -52,7 +52,8 @@ public final class Applications {
     }
 
     /** Returns the lines that a change of these applications sends, by application. */
-    public static Map<String, String> lines(Cluster cluster, Collection<String> names, Function<Application, String> change) {
+    public static Map<String, String> lines(
+            Cluster cluster, Collection<String> names, Function<Application, String> change) {
         return cluster.applications().stream()
                 .filter(application -> names.contains(application.name()))
                 .collect(Collectors.toMap(Application::name, one -> one.running() + "\n" + change.apply(one)));

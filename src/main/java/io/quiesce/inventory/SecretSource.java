@@ -19,7 +19,7 @@ public sealed interface SecretSource {
     /**
      * A command that prints the secret, on the host that runs Quiesce.
      *
-     * @param line a line for {@code /bin/sh}
+     * @param line a line for {@code sh}
      * @param folder its working directory
      */
     record SecretCommand(String line, Path folder) implements SecretSource {

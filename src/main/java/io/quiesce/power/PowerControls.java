@@ -1,11 +1,11 @@
 package io.quiesce.power;
 
-import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.PowerControl.Ipmi;
 import io.quiesce.inventory.PowerControl.Redfish;
 import io.quiesce.inventory.PowerControl.WakeOnLan;
+import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshAccess;
 import io.quiesce.secrets.SecretFetcher;
 import java.net.http.HttpClient;

@@ -67,7 +67,7 @@ final class StoreCommand {
 
     private static Process start(SecretCommand command, Map<String, String> environment, String subject)
             throws SecretUnavailable {
-        ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", command.line())
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", command.line())
                 .directory(command.folder().toFile())
                 .redirectInput(new File("/dev/null"));
         builder.environment().putAll(environment);

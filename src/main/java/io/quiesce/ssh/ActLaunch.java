@@ -1,6 +1,5 @@
 package io.quiesce.ssh;
 
-import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -8,6 +7,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Output;
 import java.time.Duration;
 import java.util.Set;
@@ -19,8 +19,9 @@ record ActLaunch(Command command, boolean sudo) {
     private static final Duration WAIT_FOR_LONG_ACT = Duration.ofMillis(500);
     // a shutdown command waits one second before the host accepts or refuses it
     private static final Duration WAIT_FOR_LAST_ACT = Duration.ofMillis(2500);
-    private static final Output WITHHELD = Output.of(CommandSecrets.MASKED
-            + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
+    private static final Output WITHHELD = Output.of(
+            CommandSecrets.MASKED
+                    + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
 
     /** @param forgottenIds the acts whose directories the launch removes first */
     ExecRequest request(int outputCapBytes, Set<String> forgottenIds) {

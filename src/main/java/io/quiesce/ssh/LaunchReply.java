@@ -1,10 +1,10 @@
 package io.quiesce.ssh;
 
-import java.util.List;
 import io.quiesce.basics.Sha256;
 import io.quiesce.command.Output;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -89,7 +89,8 @@ sealed interface LaunchReply {
         return new ActExited(
                 Integer.parseInt(end.group(1)),
                 output(out, start, Long.parseLong(end.group(2)), end.group(3)),
-                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)), tags);
+                output(err, begin(err), Long.parseLong(end.group(4)), end.group(5)),
+                tags);
     }
 
     private static int begin(byte[] err) {

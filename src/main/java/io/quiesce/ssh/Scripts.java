@@ -1,8 +1,8 @@
 package io.quiesce.ssh;
 
-import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
+import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.ScriptDelivery;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -241,8 +241,11 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
 
     /** Runs a read, and kills it if it misses its deadline. */
     private CommandResult read(Endpoint endpoint, boolean sudo, Command command) {
-        ExecRequest request =
-                new ExecRequest(Scripts.read(command, sudo), command.secrets().inputLine() + command.input(), settings.outputCapBytes(), Scripts.BEGUN);
+        ExecRequest request = new ExecRequest(
+                Scripts.read(command, sudo),
+                command.secrets().inputLine() + command.input(),
+                settings.outputCapBytes(),
+                Scripts.BEGUN);
         Duration deadline = command.deadline();
         return sendAndWait(endpoint, () -> connections.send(endpoint, request, deadline, ALWAYS), deadline, reply -> {
             if (!reply.isRunning()) {

@@ -1,8 +1,5 @@
 package io.quiesce.start;
 
-import io.quiesce.secrets.SecretFetcher;
-import io.quiesce.secrets.SecretProblem;
-import io.quiesce.secrets.SecretRunner;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.command.CommandRunner;
@@ -22,6 +19,9 @@ import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
 import io.quiesce.reload.InventoryInForce;
 import io.quiesce.runbooks.RunOver;
+import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.secrets.SecretProblem;
+import io.quiesce.secrets.SecretRunner;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
 import io.quiesce.steps.support.StackSupport;
@@ -132,7 +132,8 @@ class Assembly {
     @Bean
     SecretFetcher secretFetcher(Inventory inventory) {
         SecretFetcher fetcher = new SecretFetcher(System.getenv());
-        Runnable warn = () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> LOG.warn("{}", problem.text()));
+        Runnable warn =
+                () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> LOG.warn("{}", problem.text()));
         warn.run();
         return fetcher;
     }

@@ -1,6 +1,5 @@
 package io.quiesce.transcript;
 
-import io.quiesce.secrets.MaskedResults;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.NotStarted;
@@ -8,6 +7,7 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
+import io.quiesce.secrets.MaskedResults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

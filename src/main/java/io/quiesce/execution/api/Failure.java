@@ -115,7 +115,18 @@ public record Failure(
     /** Returns a copy without the known secrets, which may stand in what a built-in step quotes from a host. */
     public Failure masked() {
         SecretMask mask = SecretMask.KNOWN;
-        return new Failure(step, node, command, mask.hide(output), mask.hide(text), whatSkipMeans, objects, unclear, silent, notDown, code);
+        return new Failure(
+                step,
+                node,
+                command,
+                mask.hide(output),
+                mask.hide(text),
+                whatSkipMeans,
+                objects,
+                unclear,
+                silent,
+                notDown,
+                code);
     }
 
     /** Returns the step and what went wrong, for people who are not shown the whole failure. */

@@ -1,7 +1,7 @@
 package io.quiesce.steps.command;
 
-import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -61,7 +61,8 @@ public final class HostCheck {
             EngineHost engineHost,
             RunningApplications applications,
             PresenceProbe presenceProbe,
-            PlannedReboots reboots, NeededSecrets secrets) {
+            PlannedReboots reboots,
+            NeededSecrets secrets) {
         this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
@@ -89,7 +90,11 @@ public final class HostCheck {
 
     /** @param linesOfStack the inventory's command lines that the stack's own steps send, by a name for them */
     public List<Finding> addTo(
-            List<Finding> ofStack, StepContext context, Collection<String> answering, Collection<String> goingOff, Map<String, String> linesOfStack) {
+            List<Finding> ofStack,
+            StepContext context,
+            Collection<String> answering,
+            Collection<String> goingOff,
+            Map<String, String> linesOfStack) {
         return Stream.concat(ofStack.stream(), check(context, answering, goingOff, false, linesOfStack).stream())
                 .sorted()
                 .toList();
@@ -99,11 +104,17 @@ public final class HostCheck {
     public List<Finding> ofAllNodes(StepContext context, boolean mayBeOff) {
         List<String> all =
                 PlannedReboots.nodesToCheck(diagrams.of(context.runId()).acts(), RunScope.of(context));
-        return check(context, all, List.of(), mayBeOff, Map.of()).stream().sorted().toList();
+        return check(context, all, List.of(), mayBeOff, Map.of()).stream()
+                .sorted()
+                .toList();
     }
 
     private List<Finding> check(
-            StepContext context, Collection<String> probed, Collection<String> goingOff, boolean mayBeOff, Map<String, String> linesOfStack) {
+            StepContext context,
+            Collection<String> probed,
+            Collection<String> goingOff,
+            boolean mayBeOff,
+            Map<String, String> linesOfStack) {
         String runId = context.runId();
         CommandRunner runner = context.runner();
         RunScope scope = RunScope.of(context);

@@ -21,8 +21,11 @@ public enum HostCode implements FindingCode {
     SECRET_FROM_MEMORY(
             "The secret {name} is given to: {steps}. Its store does not answer: {reason}. The value that was fetched"
                     + " last is used, until Quiesce restarts.",
-            "name", "steps", "reason"),
-    SECRET_UNAVAILABLE("The secret {name} cannot be had: {reason}. It is needed by: {steps}.", "name", "steps", "reason"),
+            "name",
+            "steps",
+            "reason"),
+    SECRET_UNAVAILABLE(
+            "The secret {name} cannot be had: {reason}. It is needed by: {steps}.", "name", "steps", "reason"),
     TOOLS_MISSING("Programs are missing that every command needs: {programs}. Install them.", "programs"),
     UNSUITABLE_PS("Its ps cannot list processes with their sessions and environment, as that of BusyBox cannot. Install"
             + " procps, or put it first in PATH."),

@@ -37,7 +37,11 @@ final class NeededSecrets {
             Optional<DrawnAct> act = acts.stream()
                     .filter(one -> one.path().equals(row.details().path()))
                     .findFirst();
-            add(CommandSecrets.namesIn(row.what(), act.flatMap(one -> one.scripts().calledBy(row.what()))), row.step(), users);
+            add(
+                    CommandSecrets.namesIn(
+                            row.what(), act.flatMap(one -> one.scripts().calledBy(row.what()))),
+                    row.step(),
+                    users);
         }
         linesOfStack.forEach((user, line) -> add(CommandSecrets.namesIn(line, Optional.empty()), user, users));
         List<Finding> findings = new ArrayList<>();
@@ -46,7 +50,8 @@ final class NeededSecrets {
     }
 
     private static void add(Set<String> names, String user, Map<String, Set<String>> users) {
-        names.forEach(name -> users.computeIfAbsent(name, any -> new TreeSet<>()).add(user));
+        names.forEach(
+                name -> users.computeIfAbsent(name, any -> new TreeSet<>()).add(user));
     }
 
     private Finding finding(Cluster cluster, String name, List<String> steps) {

@@ -1,11 +1,11 @@
 package io.quiesce.vxvm.steps.rejoin;
 
-import io.quiesce.hosts.Applications;
-import io.quiesce.inventory.Application;
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.Applications;
+import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.lease.Lease;
 import io.quiesce.plan.Finding;
@@ -71,7 +71,8 @@ final class SurveyBeforeRejoin implements PlanSurvey {
                 .flatMap(look -> look.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        List<String> halted = lastLeave.map(last -> last.record().applications()).orElse(List.of());
+        List<String> halted =
+                lastLeave.map(last -> last.record().applications()).orElse(List.of());
         Map<String, String> lines = Applications.lines(cluster, halted, Application::start);
         SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, context, answering, List.of(), lines));
         ShownPlan shown = plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
