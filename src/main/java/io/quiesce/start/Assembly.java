@@ -34,6 +34,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
@@ -132,9 +134,11 @@ class Assembly {
     @Bean
     SecretFetcher secretFetcher(Inventory inventory) {
         SecretFetcher fetcher = new SecretFetcher(System.getenv());
+        Logger log = LoggerFactory.getLogger(SecretFetcher.class);
         Runnable warn =
-                () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> LOG.warn("{}", problem.text()));
+                () -> SecretProblem.of(inventory, fetcher, false).forEach(problem -> log.warn("{}", problem.text()));
         warn.run();
+        inventory.onChange(warn);
         return fetcher;
     }
 
