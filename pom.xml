@@ -38,6 +38,7 @@
     <sshj.version>0.41.2</sshj.version>
     <picocli.version>4.7.7</picocli.version>
     <springdoc.version>2.8.17</springdoc.version>
+    <swagger.version>2.2.47</swagger.version>
     <mina-sshd.version>2.19.0</mina-sshd.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- newer than what Spring Boot brings, since those have published faults -->
@@ -213,11 +214,10 @@
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
     </dependency>
-    <!-- the OpenAPI description, made from the controllers so that it cannot drift from them -->
     <dependency>
-      <groupId>org.springdoc</groupId>
-      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
-      <version>${springdoc.version}</version>
+      <groupId>io.swagger.core.v3</groupId>
+      <artifactId>swagger-annotations-jakarta</artifactId>
+      <version>${swagger.version}</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -251,6 +251,13 @@
       <groupId>org.camunda.bpm</groupId>
       <artifactId>camunda-engine-rest-openapi</artifactId>
       <version>${camunda.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- a test makes the OpenAPI description from the controllers, so that it cannot drift from them -->
+    <dependency>
+      <groupId>org.springdoc</groupId>
+      <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
+      <version>${springdoc.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -43,11 +43,6 @@ spring:
     baseline-on-migrate: true
     baseline-version: "0"
 
-springdoc:
-  api-docs:
-    # the description of the API is made by a test, and served as a file
-    enabled: false
-
 management:
   endpoints:
     web:

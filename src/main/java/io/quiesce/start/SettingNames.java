@@ -47,7 +47,7 @@ final class SettingNames {
             "spring.profiles.active");
 
     private static final Set<String> ROOTS_OF_LIBRARIES =
-            Set.of("camunda", "debug", "info", "logging", "management", "server", "spring", "springdoc", "trace");
+            Set.of("camunda", "debug", "info", "logging", "management", "server", "spring", "trace");
 
     private SettingNames() {}
 
