@@ -40,6 +40,10 @@ public final class Browser {
         return new Browser("http://127.0.0.1:" + port, "Authorization", "Basic " + login);
     }
 
+    static Browser bearer(int port, String token) {
+        return new Browser("http://127.0.0.1:" + port, "Authorization", "Bearer " + token);
+    }
+
     String root() {
         return root;
     }

@@ -2,6 +2,7 @@ package io.quiesce.powerfailure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.SampleCode;
 import io.quiesce.powerfailure.Approval.ApprovalState;
@@ -48,6 +49,12 @@ class ApprovalTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("another person than olga"));
         assertThat(asked(false).refusal("omar", List.of("operator"), NOW))
                 .hasValueSatisfying(why -> assertThat(why).contains("the group 'approver'"));
+    }
+
+    @Test
+    void cannotBeApprovedByAServiceAccount() {
+        assertThat(asked(false).refusal("ci", List.of("approver", ServiceAccounts.GROUP), NOW))
+                .contains(ServiceAccounts.NO_PERSON);
     }
 
     @Test

@@ -24,8 +24,15 @@ public final class Desk {
 
     private final String base;
     private final String person;
+    private final String password;
 
     public Desk(int port, String person) {
+        this(port, person, "lab");
+    }
+
+    /** @param password or a token of this person */
+    public Desk(int port, String person, String password) {
+        this.password = password;
         this.base = "http://localhost:" + port;
         this.person = person;
     }
@@ -87,7 +94,7 @@ public final class Desk {
                                     ? HttpRequest.BodyPublishers.noBody()
                                     : HttpRequest.BodyPublishers.ofString(Json.write(body)));
             if (!person.isEmpty()) {
-                String login = person + ":lab";
+                String login = person + ":" + password;
                 request.header(
                         "Authorization",
                         "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.ServiceAccounts;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,11 @@ class SecondPersonTest {
         assertThat(refusal("confirm", "adam", "administrator"))
                 .contains("The task 'Confirm force' needs somebody of the group 'approver'; adam is in administrator.");
         assertThat(refusal("refuse", "adam")).get().asString().endsWith("adam is in no group.");
+    }
+
+    @Test
+    void isNeverAServiceAccount() {
+        assertThat(refusal("confirm", "ci", "approver", ServiceAccounts.GROUP)).contains(ServiceAccounts.NO_PERSON);
     }
 
     @Test

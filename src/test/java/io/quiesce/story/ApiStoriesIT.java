@@ -1,0 +1,220 @@
+package io.quiesce.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.quiesce.api.AbortRequest;
+import io.quiesce.api.AnswerRequest;
+import io.quiesce.api.ClusterEntry;
+import io.quiesce.api.Field;
+import io.quiesce.api.Plan;
+import io.quiesce.api.Question;
+import io.quiesce.api.Receipt;
+import io.quiesce.api.Refusal;
+import io.quiesce.api.Routes;
+import io.quiesce.api.RunDetail;
+import io.quiesce.api.RunDetail.Turn;
+import io.quiesce.api.RunEntry;
+import io.quiesce.api.RunPage;
+import io.quiesce.api.RunStatus;
+import io.quiesce.api.RunbookEntry;
+import io.quiesce.api.StartRequest;
+import io.quiesce.basics.Json;
+import io.quiesce.scenario.Desk;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A program works whole runs by the described API alone. */
+@Tag("matrix")
+@Tag("ci")
+class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
+
+    private static final String SHUTDOWN = "hosts-shutdown";
+    private static final Map<String, Object> REASON = Map.of("reason", "power work");
+
+    private Desk operator;
+
+    ApiStoriesIT() {
+        super(ScriptedHosts::new);
+    }
+
+    @BeforeEach
+    void logIn() {
+        operator = new Desk(port, "operator");
+    }
+
+    private static <T> T body(Desk.Answer answer, int status, Class<T> type) {
+        assertThat(answer.status()).as(answer.message()).isEqualTo(status);
+        return Json.read("an answer", answer.body(), type);
+    }
+
+    private static void assertRefused(Desk.Answer answer, int status, String named) {
+        assertThat(body(answer, status, Refusal.class).message()).contains(named);
+    }
+
+    private Desk.Answer tryToStart(String runbook, Map<String, Object> variables, Boolean planOnly) {
+        return operator.post(Routes.RUNS, new StartRequest(runbook, "hosts", variables, planOnly));
+    }
+
+    private String started(String runbook, Map<String, Object> variables, Boolean planOnly) {
+        return Routes.RUNS + "/"
+                + body(tryToStart(runbook, variables, planOnly), 201, RunEntry.class)
+                        .id();
+    }
+
+    private RunDetail detail(String run) {
+        return body(operator.get(run), 200, RunDetail.class);
+    }
+
+    private RunDetail until(String run, Predicate<RunDetail> condition) {
+        assertThat(time.runUntil(() -> condition.test(detail(run))))
+                .as("%s", detail(run))
+                .isTrue();
+        return detail(run);
+    }
+
+    private Question question(String run) {
+        until(run, now -> now.run().status() == RunStatus.waiting);
+        return body(operator.get(run + "/questions"), 200, Question[].class)[0];
+    }
+
+    private Desk.Answer answer(String run, Question question, String decision, String planHash) {
+        return operator.post(
+                run + "/questions/" + question.task(), new AnswerRequest(decision, "seen", planHash, null));
+    }
+
+    private void approve(String run) {
+        Question approval = question(run);
+        body(answer(run, approval, "approve", approval.planHash()), 200, Receipt.class);
+    }
+
+    @Test
+    void startsApprovesAndFollowsAShutdown() {
+        RunbookEntry[] runbooks = body(operator.get(Routes.CLUSTERS + "/hosts/runbooks"), 200, RunbookEntry[].class);
+        assertThat(runbooks).allMatch(runbook -> runbook.id().startsWith("hosts-"));
+        assertThat(runbooks)
+                .filteredOn(runbook -> runbook.id().equals(SHUTDOWN) && runbook.hasPlan())
+                .flatExtracting(RunbookEntry::variables)
+                .extracting(Field::key, Field::initial)
+                .containsExactly(tuple("reason", ""), tuple("drainLimit", "30 minutes"), tuple("leaveOut", ""));
+
+        String run = started(SHUTDOWN, REASON, null);
+        Question approval = question(run);
+        Plan plan = body(operator.get(run + "/plan"), 200, Plan.class);
+
+        assertThat(approval.planHash()).isEqualTo(plan.hash());
+        assertThat(approval.choices()).extracting(Question.Choice::value).contains("approve", "reject");
+        assertThat(plan.blocked()).isFalse();
+        assertThat(plan.steps())
+                .anyMatch(step -> step.node().contains("db-2") && step.kind().equals("change"));
+        assertThat(run)
+                .endsWith(body(operator.get(Routes.CLUSTERS + "/hosts"), 200, ClusterEntry.class)
+                        .heldBy());
+        assertRefused(tryToStart(SHUTDOWN, REASON, null), 400, "hosts");
+        assertRefused(answer(run, approval, "approve", null), 400, "planHash");
+        assertRefused(answer(run, approval, "approve", "0123"), 409, "0123");
+        assertRefused(answer(run, approval, "maybe", plan.hash()), 400, "maybe");
+        assertRefused(
+                new Desk(port, "auditor")
+                        .post(
+                                run + "/questions/" + approval.task(),
+                                new AnswerRequest("approve", null, plan.hash(), null)),
+                403,
+                "not answer");
+        assertThat(hosts.changes()).isEmpty();
+
+        body(answer(run, approval, "approve", plan.hash()), 200, Receipt.class);
+        RunDetail end = until(run, RunDetail::settled);
+
+        assertThat(end.run().status()).isEqualTo(RunStatus.done);
+        assertThat(end.run().outcome()).isEqualTo("End_HostsAreOff");
+        assertThat(end.next()).isEqualTo("hosts-restart");
+        assertThat(end.activities()).isNotEmpty().allMatch(activity -> activity.ended() != null);
+        assertThat(hosts.off()).containsExactly("db-1", "db-2");
+        assertRefused(answer(run, approval, "approve", plan.hash()), 409, "over");
+        assertThat(body(operator.get(Routes.RUNS + "?cluster=hosts&runbook=" + SHUTDOWN), 200, RunPage.class)
+                        .runs())
+                .contains(end.run());
+    }
+
+    @Test
+    void aPlanOnlyRunChangesNothing() {
+        String run = started(SHUTDOWN, REASON, true);
+
+        assertThat(until(run, RunDetail::settled).run().status()).isEqualTo(RunStatus.done);
+        assertThat(body(operator.get(run + "/plan"), 200, Plan.class).steps()).isNotEmpty();
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aSeriesTellsItsTurnsAndPassesOnTheQuestionsOfItsChild() {
+        hosts.fault("db-2", Fault.REFUSES_REBOOT);
+        String run = started("hosts-rolling-reboot", Map.of("reason", "new kernel", "patch", "false"), false);
+        approve(run);
+
+        Question failure = question(run);
+        assertThat(failure.node()).isEqualTo("db-2");
+        assertThat(failure.planHash()).isNull();
+        assertThat(failure.parts()).isNotEmpty();
+        assertThat(detail(run).series().turns())
+                .filteredOn(turn -> turn.state().equals("running"))
+                .extracting(Turn::name, Turn::run, turn -> turn.stage().isEmpty())
+                .containsExactly(tuple("db-2", failure.run(), false));
+
+        hosts.fix("db-2", Fault.REFUSES_REBOOT);
+        body(answer(run, failure, "retry", null), 200, Receipt.class);
+
+        RunDetail end = until(run, RunDetail::settled);
+        assertThat(end.run().outcome()).isEqualTo(DONE);
+        assertThat(end.series().turns()).extracting(Turn::state).containsExactly("done", "done");
+    }
+
+    @Test
+    void anOperatorAbortsWithAReason() {
+        String run = started(SHUTDOWN, REASON, null);
+        question(run);
+
+        assertRefused(operator.post(run + "/abort", Map.of()), 400, "reason");
+        assertRefused(new Desk(port, "approver").post(run + "/abort", new AbortRequest("no")), 403, "operators");
+        body(operator.post(run + "/abort", new AbortRequest("wrong day")), 202, Receipt.class);
+
+        assertThat(until(run, RunDetail::settled).run().status()).isEqualTo(RunStatus.not_done);
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void eachRefusalNamesWhatIsWrongAndStartsNothing() {
+        Map<String, Object> mistyped =
+                Map.of("runbook", SHUTDOWN, "cluster", "hosts", "variables", REASON, "planonly", true);
+
+        assertRefused(operator.post(Routes.RUNS, mistyped), 400, "'planonly'");
+        assertRefused(operator.post(Routes.RUNS, Map.of("variables", 1)), 400, "'variables'");
+        assertRefused(operator.post(Routes.RUNS, List.of()), 400, "JSON object");
+        assertRefused(operator.post(Routes.RUNS, Map.of("runbook", SHUTDOWN)), 400, "'cluster'");
+        assertRefused(operator.post(Routes.RUNS, Map.of("runbook", SHUTDOWN, "cluster", "far")), 404, "'far'");
+        assertRefused(tryToStart("ceph-shutdown", REASON, null), 400, SHUTDOWN);
+        assertRefused(tryToStart(SHUTDOWN, null, null), 400, "'reason'");
+        assertRefused(tryToStart(SHUTDOWN, Map.of("reason", "x", "colour", "red"), null), 400, "colour");
+        assertRefused(tryToStart(SHUTDOWN, Map.of("reason", "x", "cluster", "ceph"), null), 400, "'cluster'");
+        assertRefused(tryToStart("hosts-reboot-host", Map.of("reason", "x", "node", "db-9"), null), 400, "db-1, db-2");
+        assertRefused(
+                new Desk(port, "approver").post(Routes.RUNS, new StartRequest(SHUTDOWN, "hosts", REASON, null)),
+                403,
+                "operators");
+        assertRefused(new Desk(port, "editor").get(Routes.RUNS + "/none"), 403, "operators");
+        assertRefused(new Desk(port, "").get(Routes.RUNS), 401, "logged in");
+        assertRefused(operator.get(Routes.RUNS + "/none"), 404, "'none'");
+        assertRefused(operator.get(Routes.RUNS + "/none/plan"), 404, "'none'");
+        assertRefused(operator.get(Routes.RUNS + "?state=late"), 400, "'late'");
+        assertRefused(operator.get(Routes.ROOT + "/nothing"), 404, Routes.DESCRIPTION);
+        assertRefused(operator.delete(Routes.RUNS), 405, "DELETE");
+
+        assertThat(body(operator.get(Routes.RUNS + "?state=running"), 200, RunPage.class)
+                        .runs())
+                .isEmpty();
+    }
+}
