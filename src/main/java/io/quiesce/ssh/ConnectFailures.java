@@ -2,6 +2,8 @@ package io.quiesce.ssh;
 
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.ssh.auth.HostKeyCheck;
+import io.quiesce.ssh.auth.LoginRefused;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -16,7 +18,6 @@ import java.util.stream.Stream;
 import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
-import net.schmizz.sshj.userauth.UserAuthException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +37,18 @@ final class ConnectFailures {
             if (refusal.reason() == Reason.HOST_KEY_CHANGED) {
                 log.warn("{}", refusal.why());
             }
-            return new NotConnected(refusal.reason(), refusal.why(), e);
+            return new NotConnected(refusal, hostKey.unknown(endpoint.isJumpHost()), e);
+        }
+        if (e instanceof LoginRefused) {
+            String why = "%s did not let '%s' in: %s".formatted(endpoint, endpoint.user(), message(e));
+            return new NotConnected(Reason.LOGIN_REFUSED, why, e);
         }
         throwIfInterrupt(e);
         Reason reason = reason(client, givenUp, e);
         String what =
                 switch (reason) {
                     case REFUSED -> "%s refuses connections: nothing listens on its SSH port";
-                    case LOGIN_REFUSED -> "%s did not let '" + endpoint.user() + "' in";
+                    case LOGIN_REFUSED -> "%s did not let '" + endpoint.user().replace("%", "%%") + "' in";
                     case UNREACHABLE -> "%s cannot be reached";
                     case SILENT -> "%s accepts connections and then says nothing";
                     case NO_WAY -> "%s cannot be asked, for its name is not known here";
@@ -64,9 +69,7 @@ final class ConnectFailures {
         if (givenUp && isAccepted(client)) {
             return Reason.SILENT;
         }
-        boolean loginAnswered =
-                e instanceof UserAuthException && (client.getTransport().isRunning() || !client.isConnected());
-        return loginAnswered ? Reason.LOGIN_REFUSED : Reason.BROKEN;
+        return Reason.BROKEN;
     }
 
     private static @Nullable Reason networkReason(SSHClient client, IOException e) {

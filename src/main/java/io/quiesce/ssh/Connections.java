@@ -70,6 +70,10 @@ final class Connections implements AutoCloseable {
         return new Exec(pool, session, request, budget, background);
     }
 
+    Connector connector() {
+        return connector;
+    }
+
     <T> Future<T> inBackground(Callable<T> work) {
         return background.submit(work);
     }

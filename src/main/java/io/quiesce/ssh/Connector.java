@@ -1,13 +1,16 @@
 package io.quiesce.ssh;
 
-import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.inventory.SshOptions.AlgorithmKind;
+import io.quiesce.ssh.auth.HostKeyCheck;
+import io.quiesce.ssh.auth.HostKeyScan;
+import io.quiesce.ssh.auth.KeyOffers;
+import io.quiesce.ssh.auth.Keyring;
+import io.quiesce.ssh.auth.KnownHostsFiles;
+import io.quiesce.ssh.auth.LoginRefused;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -16,25 +19,14 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.keepalive.KeepAliveRunner;
-import net.schmizz.sshj.Config;
-import net.schmizz.sshj.DefaultConfig;
 import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.connection.ConnectionException;
-import net.schmizz.sshj.userauth.UserAuthException;
-import net.schmizz.sshj.userauth.keyprovider.KeyProvider;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.helpers.NOPLogger;
 
 /** Connects, checks the host key and logs in, each with a timeout. Limits the number of concurrent attempts. */
 final class Connector {
-
-    private static final Pattern ENCRYPTED_PEM =
-            Pattern.compile("Proc-Type: *4, *ENCRYPTED|BEGIN ENCRYPTED PRIVATE KEY");
 
     private static final Logger log = LoggerFactory.getLogger(Connector.class);
 
@@ -45,8 +37,8 @@ final class Connector {
     private final Function<Endpoint, EndpointPool> pools;
     private final Executor background;
     private final ScheduledExecutorService watch;
-    // shared by all connections: building a config costs more time and memory than a connection does
-    private final Config config = config();
+    private final ClientConfigs configs = new ClientConfigs();
+    private final Keyring keyring = new Keyring();
     private final TunedSockets sockets = new TunedSockets();
     private final KnownHostsFiles knownHosts = new KnownHostsFiles();
     private final Semaphore connects;
@@ -63,38 +55,51 @@ final class Connector {
         this.connects = new Semaphore(settings.connectsAtOnce(), true);
     }
 
-    private static Config config() {
-        DefaultConfig config = new DefaultConfig();
-        config.setKeepAliveProvider(KeepAliveProvider.KEEP_ALIVE);
-        // sshj logs every dropped connection as an error, but the command results already report it
-        if (!LoggerFactory.getLogger("net.schmizz").isTraceEnabled()) {
-            config.setLoggerFactory(new Silence());
-        }
-        return config;
-    }
-
-    private static final class Silence implements net.schmizz.sshj.common.LoggerFactory {
-        @Override
-        public Logger getLogger(String name) {
-            return NOPLogger.NOP_LOGGER;
-        }
-
-        @Override
-        public Logger getLogger(Class<?> type) {
-            return NOPLogger.NOP_LOGGER;
-        }
+    Keyring keyring() {
+        return keyring;
     }
 
     Connection connect(Endpoint endpoint) throws NotConnected, InterruptedException {
+        // before the timeouts begin: a passphrase or an agent may be slow
+        KeyOffers keys = keyring.offers(endpoint.options().keys());
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        try {
+            keys.requireOne();
+        } catch (LoginRefused e) {
+            String why = "there is no usable key for %s: %s".formatted(endpoint, e.getMessage());
+            throw new NotConnected(Reason.LOGIN_REFUSED, why, e);
+        }
+        String limit = endpoint.options().algorithms().get(AlgorithmKind.USER_KEY);
+        return connect(
+                endpoint, client -> keys.logIn(client, endpoint.user(), name -> ClientConfigs.allows(limit, name)));
+    }
+
+    /** Checks the host key, and does not log in. */
+    HostKeyScan scan(Endpoint endpoint) throws InterruptedException {
+        try {
+            close(connect(endpoint, client -> {}));
+            return new HostKeyScan.Trusted();
+        } catch (NotConnected e) {
+            return e.asScan();
+        }
+    }
+
+    private interface AfterKeyExchange {
+        void on(SSHClient client) throws IOException;
+    }
+
+    private Connection connect(Endpoint endpoint, AfterKeyExchange login) throws NotConnected, InterruptedException {
         HostKeyCheck hostKey = hostKeyCheck(endpoint);
-        SSHClient client = client(hostKey);
+        SSHClient client = client(endpoint, hostKey);
         boolean open = false;
         // open the tunnel first, so that no thread holds a permit while it waits for the jump host's connection
         Tunnel tunnel =
                 endpoint.via().isPresent() ? tunnel(endpoint, endpoint.via().get()) : null;
         Connection connection = new Connection(client, tunnel);
         try {
-            attempt(endpoint, connection, hostKey);
+            attempt(endpoint, connection, hostKey, login);
             open = true;
             return connection;
         } finally {
@@ -105,14 +110,15 @@ final class Connector {
     }
 
     /** Logs in while it holds a permit. A watchdog cuts an attempt that takes too long. */
-    private void attempt(Endpoint endpoint, Connection connection, HostKeyCheck hostKey)
+    private void attempt(Endpoint endpoint, Connection connection, HostKeyCheck hostKey, AfterKeyExchange login)
             throws NotConnected, InterruptedException {
         Permit permit = new Permit();
         AtomicBoolean givenUp = new AtomicBoolean();
-        Future<?> watchdog =
-                giveUpAfter(settings.timeouts().untilLoggedIn(endpoint.client().connectTimeout()), connection, givenUp);
+        Future<?> watchdog = giveUpAfter(
+                settings.timeouts().untilLoggedIn(endpoint.options().connectTimeout()), connection, givenUp);
         try {
-            logIn(connection.client(), endpoint, connection.tunnel());
+            exchangeKeys(connection.client(), endpoint, connection.tunnel());
+            login.on(connection.client());
         } catch (IOException e) {
             throw ConnectFailures.explain(endpoint, connection.client(), hostKey, givenUp.get(), e);
         } finally {
@@ -199,18 +205,18 @@ final class Connector {
     }
 
     private HostKeyCheck hostKeyCheck(Endpoint endpoint) throws NotConnected {
-        Path file = endpoint.client().knownHosts();
         try {
-            return new HostKeyCheck(endpoint, knownHosts.hosts(file), file);
+            return new HostKeyCheck(
+                    endpoint.toString(), endpoint.host(), endpoint.port(), endpoint.options(), knownHosts);
         } catch (IOException e) {
-            String why = "the host key of %s cannot be checked, for %s cannot be read: %s; nothing was sent"
-                    .formatted(endpoint, file, ConnectFailures.message(e));
+            String why = "the host key of %s cannot be checked, for %s; nothing was sent"
+                    .formatted(endpoint, e.getMessage());
             throw new NotConnected(Reason.HOST_KEY_UNKNOWN, why, e);
         }
     }
 
-    private SSHClient client(HostKeyCheck hostKey) {
-        SSHClient client = new SSHClient(config);
+    private SSHClient client(Endpoint endpoint, HostKeyCheck hostKey) {
+        SSHClient client = new SSHClient(configs.with(endpoint.options().algorithms()));
         client.addHostKeyVerifier(hostKey);
         client.setSocketFactory(sockets);
         client.setTimeout(millis(settings.timeouts().banner()));
@@ -228,42 +234,14 @@ final class Connector {
         return new Tunnel(jump, jump.tunnel(endpoint.host(), endpoint.port()));
     }
 
-    private void logIn(SSHClient client, Endpoint endpoint, @Nullable Tunnel tunnel) throws IOException {
-        KeyProvider identity = identity(client, endpoint.client().identity());
+    private void exchangeKeys(SSHClient client, Endpoint endpoint, @Nullable Tunnel tunnel) throws IOException {
         if (tunnel == null) {
-            client.setConnectTimeout(millis(endpoint.client().connectTimeout()));
+            client.setConnectTimeout(millis(endpoint.options().connectTimeout()));
             client.connect(endpoint.host(), endpoint.port());
         } else {
             client.connectVia(tunnel.channel());
         }
         client.getTransport().setTimeoutMs(millis(settings.timeouts().login()));
-        try {
-            client.authPublickey(endpoint.user(), identity);
-        } catch (IllegalStateException e) {
-            // sshj throws this when the peer disconnects between the key exchange and the login
-            throw new ConnectionException("the connection broke before the login", e);
-        }
-    }
-
-    private static KeyProvider identity(SSHClient client, Path file) throws IOException {
-        try {
-            // sshj would decrypt the key with no passphrase, and take the resulting noise for the lengths of arrays
-            if (ENCRYPTED_PEM
-                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                    .find()) {
-                throw new IOException("the key has a passphrase, expected a key without one");
-            }
-            KeyProvider identity = client.loadKeys(file.toString());
-            if (!(identity.getPublic() instanceof Certificate<?>)) {
-                // sshj trusts the .pub file, which may belong to an older key; the private key file has both halves
-                identity = client.loadKeys(Files.readString(file), null, null);
-                identity.getPublic();
-            }
-            identity.getPrivate();
-            return identity;
-        } catch (IOException e) {
-            throw new UserAuthException("the identity " + file + " cannot be read: " + ConnectFailures.message(e), e);
-        }
     }
 
     private Future<?> giveUpAfter(Duration patience, Connection connection, AtomicBoolean givenUp) {

@@ -4,43 +4,47 @@ import io.quiesce.command.Target;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
-import java.nio.file.Path;
-import java.time.Duration;
+import io.quiesce.inventory.SshOptions;
 import java.util.Optional;
 
 /**
  * An SSH server and the login to it. Equal endpoints share their connections.
  *
  * @param name the name in messages: {@code cluster/node}, {@code jump host} or {@code management host}
- * @param via the jump host, if any
+ * @param via the jump host before it, if any
  */
-record Endpoint(String name, String user, String host, int port, ClientOptions client, Optional<Endpoint> via) {
+record Endpoint(String name, String user, String host, int port, SshOptions options, Optional<Endpoint> via) {
 
-    /** The settings that a node shares with its jump host. */
-    record ClientOptions(Path identity, Path knownHosts, Duration connectTimeout) {
-        ClientOptions(SshAccess ssh) {
-            this(ssh.identity(), ssh.knownHosts(), ssh.connectTimeout());
-        }
-    }
+    private static final String JUMP_HOST = "jump host";
 
     static Endpoint of(Target target, Node node) {
         SshAccess ssh = node.ssh();
-        Optional<Endpoint> via = ssh.jump().map(jump -> ofJump(jump, ssh));
-        return new Endpoint(target.toString(), ssh.user(), node.address(), node.port(), new ClientOptions(ssh), via);
+        return new Endpoint(
+                target.toString(), ssh.user(), node.address(), node.port(), ssh.options(), via(ssh.jump(), ssh));
     }
 
-    private static Endpoint ofJump(JumpHost jump, SshAccess ssh) {
-        return ofHost("jump host", jump, ssh, Optional.empty());
-    }
-
-    /** Uses a node's SSH settings. Goes through the node's jump host, unless that is the management host itself. */
+    /** Goes the node's way, unless the host has options of its own or is one of the node's jump hosts. */
     static Endpoint ofManagementHost(JumpHost host, SshAccess like) {
-        Optional<Endpoint> via = like.jump().filter(jump -> !jump.equals(host)).map(jump -> ofJump(jump, like));
-        return ofHost("management host", host, like, via);
+        Optional<JumpHost> onTheWay = like.jump().stream()
+                .flatMap(JumpHost::chain)
+                .filter(host::isSameLogin)
+                .findFirst();
+        JumpHost server = onTheWay.orElse(host);
+        boolean hasOwnWay = onTheWay.isPresent() || host.options().isPresent();
+        return of("management host", server, hasOwnWay ? server.via() : like.jump(), like);
     }
 
-    private static Endpoint ofHost(String name, JumpHost host, SshAccess ssh, Optional<Endpoint> via) {
-        return new Endpoint(name, host.user(), host.host(), host.port(), new ClientOptions(ssh), via);
+    private static Optional<Endpoint> via(Optional<JumpHost> jump, SshAccess node) {
+        return jump.map(host -> of(JUMP_HOST, host, host.via(), node));
+    }
+
+    private static Endpoint of(String name, JumpHost host, Optional<JumpHost> jump, SshAccess node) {
+        SshOptions options = host.options().orElseGet(node.options()::withoutAlias);
+        return new Endpoint(name, host.user(), host.host(), host.port(), options, via(jump, node));
+    }
+
+    boolean isJumpHost() {
+        return name.equals(JUMP_HOST);
     }
 
     @Override

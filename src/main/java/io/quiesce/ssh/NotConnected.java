@@ -2,6 +2,8 @@ package io.quiesce.ssh;
 
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.ssh.auth.HostKeyScan;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +13,16 @@ final class NotConnected extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final transient NotStarted refusal;
+    private final transient Optional<HostKeyScan.Unknown> unknownKey;
 
     NotConnected(Reason reason, String why, @Nullable Throwable cause) {
-        super(why, cause);
-        this.refusal = new NotStarted(reason, why);
+        this(new NotStarted(reason, why), Optional.empty(), cause);
+    }
+
+    NotConnected(NotStarted refusal, Optional<HostKeyScan.Unknown> unknownKey, @Nullable Throwable cause) {
+        super(refusal.why(), cause);
+        this.refusal = refusal;
+        this.unknownKey = unknownKey;
     }
 
     /** Whether the connection broke for a reason other than a timeout. An immediate retry may then succeed. */
@@ -24,6 +32,10 @@ final class NotConnected extends Exception {
 
     Reason reason() {
         return refusal.reason();
+    }
+
+    HostKeyScan asScan() {
+        return unknownKey.isPresent() ? unknownKey.get() : new HostKeyScan.Failed(refusal);
     }
 
     NotStarted result() {

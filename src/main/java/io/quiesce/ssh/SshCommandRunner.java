@@ -12,6 +12,8 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.JumpHost;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
+import io.quiesce.ssh.auth.HostKeyScan;
+import io.quiesce.ssh.auth.KeyFault;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -118,7 +120,7 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
      * checked as usual. Never uses sudo.
      *
      * @param host the address and the login user
-     * @param like a node's access, whose identity, known hosts, timeout and jump host are used
+     * @param like a node's access, which is used unless the host has its own
      * @throws IllegalArgumentException if the command is not a read; an act's directory would never be removed there
      */
     public CommandResult runOn(JumpHost host, SshAccess like, Command command) {
@@ -127,6 +129,35 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
                     "%s is %s, expected a read on a host that is no node".formatted(command.id(), command.kind()));
         }
         return read(Endpoint.ofManagementHost(host, like), false, command);
+    }
+
+    /** Fetches the host keys on the way to a node. Logs in only at jump hosts whose keys are known. */
+    public HostKeyScan scan(Target target) {
+        return nodes.apply(target)
+                .map(node -> scan(Endpoint.of(target, node)))
+                .orElseGet(() -> new HostKeyScan.Failed(NotStarted.noSuchNode(target)));
+    }
+
+    /** Like {@link #scan(Target)}, for a host of {@link #runOn}. */
+    public HostKeyScan scan(JumpHost host, SshAccess like) {
+        return scan(Endpoint.ofManagementHost(host, like));
+    }
+
+    private HostKeyScan scan(Endpoint endpoint) {
+        try {
+            return connections.connector().scan(endpoint);
+        } catch (InterruptedException e) {
+            return new HostKeyScan.Failed(cancelled(endpoint));
+        }
+    }
+
+    /** Reads and decrypts the keys of an inventory in the background, and logs their faults. */
+    public Future<List<KeyFault>> readKeys(Inventory inventory) {
+        return connections.inBackground(() -> {
+            List<KeyFault> faults = connections.connector().keyring().faults(inventory);
+            faults.forEach(fault -> log.warn("SSH: {}. {}", fault.text(), fault.remedy()));
+            return faults;
+        });
     }
 
     @Override

@@ -80,9 +80,11 @@ class ExecBench {
 
     private static SSHClient asItComes(Node node) throws IOException {
         SSHClient client = new SSHClient();
-        client.loadKnownHosts(node.ssh().knownHosts().toFile());
+        client.loadKnownHosts(node.ssh().options().knownHosts().get(0).toFile());
         client.connect(node.address(), node.port());
-        client.authPublickey(node.ssh().user(), node.ssh().identity().toString());
+        client.authPublickey(
+                node.ssh().user(),
+                node.ssh().options().keys().identities().get(0).toString());
         return client;
     }
 

@@ -3,6 +3,7 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.inventory.SshOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,7 +16,7 @@ class ForgottenActsTest {
             "root",
             "192.0.2.1",
             22,
-            new Endpoint.ClientOptions(Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(1)),
+            new SshOptions(Path.of("id"), Path.of("known_hosts"), Duration.ofSeconds(1)),
             Optional.empty());
 
     private final ForgottenActs forgotten = new ForgottenActs();

@@ -114,8 +114,7 @@ final class SshServerFixture implements AutoCloseable {
         Files.setPosixFilePermissions(sudo, PosixFilePermissions.fromString("rwx------"));
         nodes.computeIfPresent(server.name, (name, node) -> {
             SshAccess ssh = node.ssh();
-            SshAccess sudoing =
-                    new SshAccess(ssh.user(), ssh.identity(), ssh.knownHosts(), ssh.connectTimeout(), ssh.jump(), true);
+            SshAccess sudoing = new SshAccess(ssh.user(), ssh.options(), ssh.jump(), true);
             return new Node(name, node.address(), node.port(), node.roles(), sudoing);
         });
     }

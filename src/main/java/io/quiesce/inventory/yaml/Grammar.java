@@ -26,16 +26,20 @@ record Grammar(Path folder, Path home) {
     static final String IPV4 = "an IPv4 address such as 10.0.0.255";
     static final String USER = "a login name";
     static final String HOP = "user@host or user@host:port";
+    static final String JUMP = "user@host or user@host:port, a list of jump hosts, or none";
     static final int SSH_PORT = 22;
 
     private static final Pattern HOST_AND_PORT =
             Pattern.compile("(?:\\[(?<ipv6>[^\\[\\]]*:[^\\[\\]]*)]|(?<host>[^:\\[\\]]+))(?::(?<port>[0-9]{1,5}))?");
     private static final Pattern LOGIN = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@\\\\-]{0,63}\\$?");
     private static final Pattern JUMP_HOST =
-            Pattern.compile("(?:(?<user>[^@\\s]+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
+            Pattern.compile("(?:(?<user>\\S+)@)?(?<host>\\[[^\\]]+]|[^@:\\s\\[\\]]+)(?::(?<port>[0-9]{1,5}))?");
 
     /** A machine's address; the port is empty if the inventory gives none. */
     record HostAndPort(String host, Optional<Integer> port) {}
+
+    /** A login as ssh takes it: {@code [user@]host[:port]}. */
+    record UserAndHost(Optional<String> user, String host, Optional<Integer> port) {}
 
     static Optional<Duration> duration(String text) {
         return WrittenDuration.parse(text).filter(Grammar::isSensible);
@@ -73,15 +77,20 @@ record Grammar(Path folder, Path home) {
     }
 
     static Optional<JumpHost> hop(String text) {
+        return userAndHost(text).flatMap(it -> it.user()
+                .map(user -> new JumpHost(user, it.host(), it.port().orElse(SSH_PORT))));
+    }
+
+    static Optional<UserAndHost> userAndHost(String text) {
         Matcher written = JUMP_HOST.matcher(text);
-        if (!written.matches() || written.group("user") == null) {
+        if (!written.matches()) {
             return Optional.empty();
         }
-        String host = written.group("host").replaceAll("[\\[\\]]", "");
-        int port = written.group("port") == null ? SSH_PORT : Integer.parseInt(written.group("port"));
-        boolean isValid =
-                user(written.group("user")).isPresent() && address(host).isPresent() && isPort(port);
-        return isValid ? Optional.of(new JumpHost(written.group("user"), host, port)) : Optional.empty();
+        Optional<String> user = Optional.ofNullable(written.group("user"));
+        Optional<Integer> port = Optional.ofNullable(written.group("port")).map(Integer::parseInt);
+        return address(written.group("host").replaceAll("[\\[\\]]", ""))
+                .filter(host -> user.flatMap(Grammar::user).equals(user) && isPort(port.orElse(SSH_PORT)))
+                .map(host -> new UserAndHost(user, host, port));
     }
 
     static Optional<String> mac(String text) {

@@ -24,7 +24,8 @@ public final class InventoryFaults extends RuntimeException {
     static InventoryFaults of(Path file, List<FaultInInventory> faults) {
         Comparator<FaultInInventory> byLine =
                 Comparator.comparingInt(fault -> fault.line().orElse(Integer.MAX_VALUE));
-        return new InventoryFaults(file, faults.stream().sorted(byLine).toList());
+        return new InventoryFaults(
+                file, faults.stream().distinct().sorted(byLine).toList());
     }
 
     static InventoryFaults ofFile(Path file, String value, String expected) {

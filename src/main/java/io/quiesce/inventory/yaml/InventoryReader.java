@@ -13,6 +13,7 @@ import io.quiesce.inventory.Schedule;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.VPool;
 import io.quiesce.inventory.yaml.Grammar.HostAndPort;
+import io.quiesce.inventory.yaml.SshRoutes.NodeRoute;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -46,6 +47,7 @@ final class InventoryReader {
 
     private final Grammar grammar;
     private final PowerReader power;
+    private final SshRoutes routes;
     private final List<String> builtInStacks;
     private final Map<String, Stack> stacks = new LinkedHashMap<>();
     private final Map<String, String> pathsByAddress = new HashMap<>();
@@ -53,6 +55,7 @@ final class InventoryReader {
 
     InventoryReader(Grammar grammar, List<Stack> builtInStacks) {
         this.grammar = grammar;
+        this.routes = new SshRoutes(grammar);
         this.power = new PowerReader(grammar);
         this.builtInStacks = builtInStacks.stream().map(Stack::id).toList();
         builtInStacks.forEach(stack -> stacks.put(stack.id(), stack));
@@ -61,7 +64,6 @@ final class InventoryReader {
     Inventory read(Branch root) {
         Fields quiesce = root.fields("ssh", "clusters", "sites");
         SshLevel ssh = ssh(quiesce);
-        SshLevel.Defaults defaults = new SshLevel.Defaults(grammar, quiesce);
         Map<String, String> names = new HashMap<>();
         List<Branch> clusters = members(quiesce, "clusters", "a list of at least one cluster");
         if (clusters.stream().mapToInt(InventoryReader::nodeCount).sum() > MAX_NODES) {
@@ -70,7 +72,7 @@ final class InventoryReader {
             return new Inventory(List.of());
         }
         List<Cluster> read =
-                clusters.stream().map(at -> cluster(at, ssh, defaults, names)).toList();
+                clusters.stream().map(at -> cluster(at, ssh, names)).toList();
         return new Inventory(read, new SiteReader(read, names).read(quiesce));
     }
 
@@ -80,7 +82,7 @@ final class InventoryReader {
         return Math.max(1, members(fields, "nodes", "nodes").size());
     }
 
-    private Cluster cluster(Branch at, SshLevel above, SshLevel.Defaults defaults, Map<String, String> names) {
+    private Cluster cluster(Branch at, SshLevel above, Map<String, String> names) {
         Fields fields = at.fields(CLUSTER_KEYS);
         String name = name(fields, "cluster", names);
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
@@ -90,7 +92,7 @@ final class InventoryReader {
         RebootReader reboot = new RebootReader(fields, facts);
         Map<String, String> nodeNames = new HashMap<>();
         List<Node> nodes = members(fields, "nodes", "a list of at least one node").stream()
-                .map(it -> node(it, stack, ssh, defaults, nodeNames, reboot))
+                .map(it -> node(it, stack, ssh, nodeNames, reboot))
                 .toList();
         stack.flatMap(Stack::neededRole).ifPresent(role -> requireRole(fields, role, nodes));
         List<VPool> vpools = vpools(fields, stack);
@@ -138,43 +140,30 @@ final class InventoryReader {
     }
 
     private Node node(
-            Branch at,
-            Optional<Stack> stack,
-            SshLevel above,
-            SshLevel.Defaults defaults,
-            Map<String, String> names,
-            RebootReader reboot) {
+            Branch at, Optional<Stack> stack, SshLevel above, Map<String, String> names, RebootReader reboot) {
         Fields fields = at.fields(NODE_KEYS);
         String name = name(fields, "node", names);
         Optional<HostAndPort> place = fields.readRequired("address", Grammar.PLACE, Grammar::place);
         Set<Role> roles = roles(fields, stack);
-        SshLevel ssh = nodeSsh(fields).over(above);
-        Optional<PowerControl> control = fields.get("power").flatMap(power::read);
+        SshLevel written = nodeSsh(fields).over(above);
+        SshLevel ssh = place.map(it -> written.withPortOf(it, fields)).orElse(written);
+        Optional<PowerControl> control =
+                fields.get("power").flatMap(power::read).map(it -> routes.withManagementHost(it, ssh));
         control.flatMap(PowerControl::controller).ifPresent(controller -> requireOwnController(fields, controller));
-        int port = port(fields, place, ssh);
-        if (place.isPresent() && port != SshLevel.UNREAD_PORT) {
-            requireOwnAddress(fields, place.get().host(), port);
+        NodeRoute route = routes.ofNode(place.map(HostAndPort::host).orElse(UNREAD), ssh);
+        if (place.isPresent() && route.port() != SshLevel.UNREAD_PORT) {
+            requireOwnAddress(fields, route);
         }
-        String host = place.map(HostAndPort::host).orElse(UNREAD);
         Map<String, List<String>> facts = facts(fields);
         return new Node(
                 name,
-                host,
-                Math.max(port, 1),
+                route.host(),
+                Math.max(route.port(), 1),
                 roles,
-                ssh.complete(defaults),
+                route.access(),
                 control,
                 facts,
                 reboot.read(fields, facts));
-    }
-
-    /** A port in the address overrides the SSH settings. It is a fault if the node also has the key {@code port}. */
-    private static int port(Fields fields, Optional<HostAndPort> place, SshLevel ssh) {
-        Optional<Integer> inAddress = place.flatMap(HostAndPort::port);
-        if (inAddress.isPresent()) {
-            fields.wrong("port", "written here and behind the address", "one of the two");
-        }
-        return inAddress.or(ssh::port).orElse(Grammar.SSH_PORT);
     }
 
     /** Merges a node's own SSH keys with its {@code ssh} map. A key in both places is a fault. */
@@ -273,9 +262,15 @@ final class InventoryReader {
         return SshLevel.read(fields.under("ssh", SshLevel.KEYS), grammar);
     }
 
-    private void requireOwnAddress(Fields fields, String host, int port) {
+    /** Two networks may use the same address. A jump host and a HostKeyAlias then tell the machines apart. */
+    private void requireOwnAddress(Fields fields, NodeRoute route) {
         String place = fields.owner().path();
-        String endpoint = Address.canonical(host).orElse(host) + " port " + port;
+        String behind = route.access()
+                .jump()
+                .filter(any -> route.access().options().hostKeyAlias().isPresent())
+                .map(jump -> " behind %s port %d".formatted(jump.host(), jump.port()))
+                .orElse("");
+        String endpoint = Address.canonical(route.host()).orElse(route.host()) + " port " + route.port() + behind;
         String other = pathsByAddress.putIfAbsent(endpoint, place);
         if (other != null) {
             fields.wrong("address", endpoint, "an address and port of its own (also at " + other + ")");

@@ -21,7 +21,7 @@ class InventoryFaultsTest extends InventoryFolder {
         InventoryFaults faults = refused(
                 """
                 quiesce:
-                  ssh: { usr: root, identity: nowhere }
+                  ssh: { usr: root, identity: [] }
                   clusters:
                     - name: ovs-lab
                       stack: open-vstorge
@@ -381,26 +381,6 @@ class InventoryFaultsTest extends InventoryFolder {
                       applications:
                 """
                         + list.indent(8));
-    }
-
-    @Test
-    void refusesAnIdentityThatCannotBeRead() {
-        FaultInInventory fault = faultOfNodeWith("identity: keys/none");
-
-        assertThat(fault.path()).isEqualTo("quiesce.clusters[0].nodes[0].identity");
-        assertThat(fault.value()).isEqualTo("'" + folder.resolve("keys/none") + "'");
-    }
-
-    @Test
-    void refusesDefaultFilesThatAreNotThereEachOnce() throws IOException {
-        Files.delete(home.resolve(".ssh/id_ed25519"));
-        Files.delete(home.resolve(".ssh/known_hosts"));
-
-        InventoryFaults faults = refused(ONE_NODE + "        - { name: e1, address: 10.0.0.21, roles: [extra] }\n");
-
-        assertThat(faults.faults())
-                .extracting(FaultInInventory::path)
-                .containsExactly("quiesce.ssh.identity", "quiesce.ssh.known-hosts");
     }
 
     @Test

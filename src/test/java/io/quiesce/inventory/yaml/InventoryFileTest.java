@@ -81,12 +81,14 @@ class InventoryFileTest extends InventoryFolder {
         assertThat(cluster.nodes()).extracting(Node::port).containsExactly(2200, 23, 2200);
         assertThat(cluster.nodes()).extracting(it -> it.ssh().user()).containsExactly("ops", "root", "carl");
         assertThat(cluster.nodes()).extracting(it -> it.ssh().sudo()).containsExactly(true, false, true);
-        assertThat(cluster.nodes()).extracting(it -> it.ssh().identity()).containsOnly(folder.resolve("cluster-key"));
         assertThat(cluster.nodes())
-                .extracting(it -> it.ssh().connectTimeout())
+                .extracting(it -> it.ssh().options().keys().identities())
+                .containsOnly(List.of(folder.resolve("cluster-key")));
+        assertThat(cluster.nodes())
+                .extracting(it -> it.ssh().options().connectTimeout())
                 .containsExactly(Duration.ofMinutes(2), Duration.ofMinutes(2), Duration.ofSeconds(7));
         assertThat(cluster.nodes())
-                .extracting(it -> it.ssh().jump())
+                .extracting(it -> it.ssh().jump().map(jump -> new JumpHost(jump.user(), jump.host(), jump.port())))
                 .containsExactly(
                         Optional.of(new JumpHost("gate", "fd00::1", 2022)),
                         Optional.of(new JumpHost("gate", "fd00::1", 2022)),

@@ -1,5 +1,6 @@
-package io.quiesce.ssh;
+package io.quiesce.ssh.auth;
 
+import io.quiesce.basics.Wildcards;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -7,23 +8,20 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The trusted host keys of a {@code known_hosts} file. Immutable and thread-safe.
+ * The trusted host keys of {@code known_hosts} files. Immutable and thread-safe.
  *
  * <p>An unreadable line becomes a fault, and the other lines still apply. For a port other than 22, the lines for
  * {@code [host]:port} decide. If there are none, a key listed for the bare name is accepted, as with {@code ssh}. Any
- * other key then counts as unknown, not as changed. A {@code @revoked} key is never accepted. Certificates are not
- * supported, so a {@code @cert-authority} line makes no host trusted. Sources: sshd(8), section SSH_KNOWN_HOSTS FILE
+ * other key then counts as unknown, not as changed. A {@code @revoked} key is never accepted. Sources: sshd(8), section SSH_KNOWN_HOSTS FILE
  * FORMAT, and check_host_key in OpenSSH's sshconnect.c.
  */
 final class KnownHosts {
@@ -32,7 +30,7 @@ final class KnownHosts {
     sealed interface HostKeyVerdict {
         record KeyTrusted() implements HostKeyVerdict {}
 
-        /** @param authorities the numbers of the unsupported {@code @cert-authority} lines that match the host */
+        /** @param authorities the numbers of the {@code @cert-authority} lines that match the host */
         record KeyUnknown(List<Integer> authorities) implements HostKeyVerdict {}
 
         /** The host is known by other keys, each as {@code type fingerprint (line n)}; or this key is revoked. */
@@ -60,12 +58,10 @@ final class KnownHosts {
 
     private record Hashed(byte[] salt, byte[] hash, HostKeyLine entry) {}
 
-    private record Patterns(List<Pattern> wanted, List<Pattern> unwanted, HostKeyLine entry) {
-        boolean match(String name) {
-            return wanted.stream().anyMatch(p -> p.matcher(name).matches())
-                    && unwanted.stream().noneMatch(p -> p.matcher(name).matches());
-        }
-    }
+    private record Patterns(List<String> names, HostKeyLine entry) {}
+
+    private static final List<String> CERTIFIED_TYPES =
+            List.of("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa");
 
     private final Map<String, List<HostKeyLine>> byName = new HashMap<>();
     private final List<Hashed> hashed = new ArrayList<>();
@@ -91,6 +87,18 @@ final class KnownHosts {
         return hosts;
     }
 
+    /** Several files count as one. Each line keeps its number. */
+    static KnownHosts of(List<KnownHosts> files) {
+        KnownHosts all = new KnownHosts();
+        for (KnownHosts file : files) {
+            file.byName.forEach((name, lines) ->
+                    all.byName.computeIfAbsent(name, any -> new ArrayList<>()).addAll(lines));
+            all.hashed.addAll(file.hashed);
+            all.patterns.addAll(file.patterns);
+        }
+        return all;
+    }
+
     List<UnreadableKeyLine> faults() {
         return List.copyOf(faults);
     }
@@ -98,7 +106,7 @@ final class KnownHosts {
     HostKeyVerdict check(String host, int port, HostKey shown) {
         List<HostKeyLine> entries = entries(host, port);
         List<HostKeyLine> proofs =
-                entries.stream().filter(e -> e.key().same(shown)).toList();
+                entries.stream().filter(e -> e.key().equals(shown)).toList();
         if (has(proofs, Marker.REVOKED)) {
             return new HostKeyVerdict.KeyChanged(List.of(), true);
         }
@@ -122,21 +130,39 @@ final class KnownHosts {
                 false);
     }
 
-    /** The signature algorithms by which the host can prove a key that is known; empty for an unknown host. */
+    boolean isRevoked(String host, int port, HostKey key) {
+        return lists(host, port, Marker.REVOKED, key);
+    }
+
+    boolean isAuthority(String host, int port, HostKey key) {
+        return lists(host, port, Marker.AUTHORITY, key);
+    }
+
+    private boolean lists(String host, int port, Marker marker, HostKey key) {
+        return entries(host, port).stream()
+                .anyMatch(e -> e.marker() == marker && e.key().encoded().equals(key.encoded()));
+    }
+
+    /**
+     * The algorithms by which the host can prove a key that is known; empty for an unknown host. With an authority,
+     * they include certificates, but only for the types of its known keys if it has any. The plain key then still
+     * counts if the certificate does not.
+     */
     List<String> algorithms(String host, int port) {
-        LinkedHashSet<String> algorithms = new LinkedHashSet<>();
-        for (HostKeyLine entry : entries(host, port)) {
-            if (entry.marker() != Marker.NONE) {
-                continue;
-            }
-            if (entry.key().type().equals("ssh-rsa")) {
-                // an RSA key can also sign with SHA-2, and current servers refuse the SHA-1 algorithm "ssh-rsa"
-                algorithms.add("rsa-sha2-512");
-                algorithms.add("rsa-sha2-256");
-            }
-            algorithms.add(entry.key().type());
+        List<HostKeyLine> entries = entries(host, port);
+        List<String> plain = entries.stream()
+                .filter(e -> e.marker() == Marker.NONE)
+                .flatMap(e -> PublicHalf.signatures(e.key().type()).stream())
+                .distinct()
+                .toList();
+        if (!has(entries, Marker.AUTHORITY)) {
+            return plain;
         }
-        return List.copyOf(algorithms);
+        Stream<String> certified = plain.isEmpty()
+                ? CERTIFIED_TYPES.stream().flatMap(type -> PublicHalf.signatures(type).stream())
+                : plain.stream();
+        return Stream.concat(certified.map(name -> name + PublicHalf.CERTIFICATE), plain.stream())
+                .toList();
     }
 
     private static boolean has(List<HostKeyLine> entries, Marker marker) {
@@ -148,14 +174,14 @@ final class KnownHosts {
         return port == 22 ? host : "[" + host + "]:" + port;
     }
 
-    /** Returns the lines for the server's port, or else for its bare name. Revocations under either name apply. */
+    /** Returns the lines for the server's port, or else for its bare name. Lines with a marker apply under either name. */
     private List<HostKeyLine> entries(String host, int port) {
         List<HostKeyLine> own = entries(name(host, port));
         if (port == 22) {
             return own;
         }
         boolean decides = has(own, Marker.NONE);
-        Stream<HostKeyLine> bare = entries(host).stream().filter(e -> !decides || e.marker() == Marker.REVOKED);
+        Stream<HostKeyLine> bare = entries(host).stream().filter(e -> !decides || e.marker() != Marker.NONE);
         return Stream.concat(own.stream(), bare).toList();
     }
 
@@ -169,7 +195,10 @@ final class KnownHosts {
                 .filter(h -> MessageDigest.isEqual(h.hash(), hmac(h.salt(), name)))
                 .map(Hashed::entry)
                 .forEach(entries::add);
-        patterns.stream().filter(p -> p.match(name)).map(Patterns::entry).forEach(entries::add);
+        patterns.stream()
+                .filter(p -> Wildcards.match(p.names(), name))
+                .map(Patterns::entry)
+                .forEach(entries::add);
         return List.copyOf(entries);
     }
 
@@ -215,28 +244,7 @@ final class KnownHosts {
             }
             return;
         }
-        List<Pattern> wanted = new ArrayList<>();
-        List<Pattern> unwanted = new ArrayList<>();
-        for (String name : names) {
-            if (name.startsWith("!")) {
-                unwanted.add(glob(name.substring(1)));
-            } else {
-                wanted.add(glob(name));
-            }
-        }
-        patterns.add(new Patterns(wanted, unwanted, entry));
-    }
-
-    private static Pattern glob(String glob) {
-        StringBuilder regex = new StringBuilder();
-        for (char c : glob.toCharArray()) {
-            switch (c) {
-                case '*' -> regex.append(".*");
-                case '?' -> regex.append('.');
-                default -> regex.append(Pattern.quote(String.valueOf(c)));
-            }
-        }
-        return Pattern.compile(regex.toString());
+        patterns.add(new Patterns(List.of(names), entry));
     }
 
     private static byte[] decoded(String what, String base64) {

@@ -1,8 +1,8 @@
-package io.quiesce.ssh;
+package io.quiesce.ssh.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.ssh.KnownHosts.HostKeyVerdict;
+import io.quiesce.ssh.auth.KnownHosts.HostKeyVerdict;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -27,7 +27,7 @@ final class KnownHostsTest {
     }
 
     private static String line(String hosts, HostKey key) {
-        return hosts + " " + key.type() + " " + Base64.getEncoder().encodeToString(key.blob());
+        return hosts + " " + key.type() + " " + key.encoded();
     }
 
     private static String hashed(String name) throws Exception {
@@ -90,12 +90,33 @@ final class KnownHostsTest {
     }
 
     @Test
-    void anAuthorityVouchesForNobodyAndIsNamed() {
+    void anAuthorityVouchesForCertificatesOfItsHostsOnly() {
         KnownHosts hosts = KnownHosts.parse(List.of("# all", "@cert-authority " + line("*.lab", ONE)));
 
         assertThat(hosts.check("m1.lab", 22, ONE)).isEqualTo(new HostKeyVerdict.KeyUnknown(List.of(2)));
         assertThat(hosts.check("m1", 22, ONE)).isEqualTo(new HostKeyVerdict.KeyUnknown(List.of()));
-        assertThat(hosts.algorithms("m1.lab", 22)).isEmpty();
+        assertThat(hosts.isAuthority("m1.lab", 22, ONE)).isTrue();
+        assertThat(hosts.isAuthority("m1.lab", 2222, ONE)).isTrue();
+        assertThat(hosts.isAuthority("m1.lab", 22, TWO)).isFalse();
+        assertThat(hosts.isAuthority("m1", 22, ONE)).isFalse();
+        assertThat(hosts.algorithms("m1.lab", 22)).isNotEmpty().allMatch(name -> name.contains("-cert-"));
+    }
+
+    @Test
+    void withAnAuthorityAKnownKeyStillDecidesTheType() {
+        KnownHosts hosts = KnownHosts.parse(List.of("@cert-authority " + line("*", RSA), line("m1", ONE)));
+
+        assertThat(hosts.algorithms("m1", 22)).containsExactly("ssh-ed25519-cert-v01@openssh.com", "ssh-ed25519");
+    }
+
+    @Test
+    void aKeyThatOneFileRevokesIsNotTrustedByAnother() {
+        KnownHosts hosts = KnownHosts.of(List.of(
+                KnownHosts.parse(List.of(line("m1", ONE), line("m2", TWO))),
+                KnownHosts.parse(List.of("@revoked " + line("*", ONE)))));
+
+        assertThat(hosts.check("m1", 22, ONE)).isEqualTo(new HostKeyVerdict.KeyChanged(List.of(), true));
+        assertThat(hosts.check("m2", 22, TWO)).isEqualTo(new HostKeyVerdict.KeyTrusted());
     }
 
     @Test
@@ -135,8 +156,8 @@ final class KnownHostsTest {
                 "",
                 "m1 ssh-ed25519",
                 "m2 ssh-ed25519 not*base64",
-                "m3 ssh-rsa " + Base64.getEncoder().encodeToString(ONE.blob()),
-                "|2|x|y ssh-ed25519 " + Base64.getEncoder().encodeToString(ONE.blob()),
+                "m3 ssh-rsa " + ONE.encoded(),
+                "|2|x|y ssh-ed25519 " + ONE.encoded(),
                 "@authority " + line("*", ONE),
                 "m4 ssh-ed25519 AAAA",
                 line("m5", ONE) + " with a comment"));

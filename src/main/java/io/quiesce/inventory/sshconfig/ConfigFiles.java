@@ -1,0 +1,163 @@
+package io.quiesce.inventory.sshconfig;
+
+import io.quiesce.basics.Wildcards;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Parses a configuration and the files that it includes. */
+final class ConfigFiles {
+
+    /**
+     * Settings that apply under the same conditions.
+     *
+     * @param conditions the Host and Match lines that must all apply: the section's own, and those around its Include
+     */
+    record ConfigSection(List<ConfigLine> conditions, List<ConfigLine> settings) {}
+
+    private static final Pattern LINE = Pattern.compile("([^\\s=]*)\\s*=?(.*)", Pattern.DOTALL);
+    private static final int MAX_BYTES = 4 << 20;
+    private static final int MAX_DEPTH = 16;
+    private static final int MAX_FILES = 10_000;
+
+    private final Path home;
+    private final ConfigFaults faults;
+    private final List<ConfigSection> sections = new ArrayList<>();
+    private int files;
+
+    private ConfigFiles(Path home, ConfigFaults faults) {
+        this.home = home;
+        this.faults = faults;
+    }
+
+    static List<ConfigSection> parse(Path file, Path home, ConfigFaults faults) {
+        ConfigFiles parser = new ConfigFiles(home, faults);
+        parser.read(file, List.of(), 0);
+        return parser.sections;
+    }
+
+    private void read(Path file, List<ConfigLine> around, int depth) {
+        ConfigSection section = begin(around);
+        for (ConfigLine line : lines(file)) {
+            switch (line.key()) {
+                case "host", "match" ->
+                    section = begin(
+                            Stream.concat(around.stream(), Stream.of(line)).toList());
+                case "include" -> {
+                    include(line, section.conditions(), depth + 1);
+                    section = begin(section.conditions());
+                }
+                default -> section.settings().add(line);
+            }
+        }
+    }
+
+    private ConfigSection begin(List<ConfigLine> conditions) {
+        ConfigSection section = new ConfigSection(conditions, new ArrayList<>());
+        sections.add(section);
+        return section;
+    }
+
+    private void include(ConfigLine line, List<ConfigLine> around, int depth) {
+        for (String pattern : line.arguments()) {
+            if (pattern.matches("~[^/].*|.*([%\\[\\x00]|\\$\\{).*")) {
+                faults.value(line, "paths with no other special characters than ~/, * and ?");
+                return;
+            }
+            Path path = pattern.startsWith("~/")
+                    ? home.resolve(pattern.substring(2))
+                    : home.resolve(".ssh").resolve(pattern);
+            for (Path file : matches(path.toAbsolutePath(), line)) {
+                if (depth > MAX_DEPTH || ++files > MAX_FILES) {
+                    faults.value(line, "at most %d levels of Include and %d files".formatted(MAX_DEPTH, MAX_FILES));
+                    return;
+                }
+                read(file, around, depth);
+            }
+        }
+    }
+
+    /** Returns the existing files that a pattern names, sorted. */
+    private List<Path> matches(Path pattern, ConfigLine line) {
+        List<Path> found = List.of(Path.of("/"));
+        for (Path part : pattern) {
+            found = found.stream()
+                    .flatMap(folder -> children(folder, part.toString(), line).stream())
+                    .toList();
+        }
+        // a file that cannot be looked at may exist, and must be reported
+        return found.stream()
+                .filter(file -> !Files.notExists(file) && !Files.isDirectory(file))
+                .sorted()
+                .toList();
+    }
+
+    private List<Path> children(Path folder, String pattern, ConfigLine line) {
+        if (Files.notExists(folder) || Files.isRegularFile(folder)) {
+            return List.of();
+        }
+        if (!pattern.contains("*") && !pattern.contains("?")) {
+            return List.of(folder.resolve(pattern));
+        }
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.filter(entry -> {
+                        String name = String.valueOf(entry.getFileName());
+                        return Wildcards.match(pattern, name) && (pattern.startsWith(".") || !name.startsWith("."));
+                    })
+                    .toList();
+        } catch (IOException unreadable) {
+            faults.value(line, "a folder that the user who runs Quiesce can read");
+            return List.of();
+        }
+    }
+
+    private List<ConfigLine> lines(Path file) {
+        List<String> texts = text(file).lines().map(String::strip).toList();
+        List<ConfigLine> lines = new ArrayList<>();
+        for (int number = 1; number <= texts.size(); number++) {
+            String text = texts.get(number - 1);
+            Matcher parts = LINE.matcher(text);
+            if (text.isEmpty() || text.startsWith("#") || !parts.matches()) {
+                continue;
+            }
+            Optional<List<String>> arguments = ConfigLine.split(parts.group(2)).filter(words -> !words.isEmpty());
+            if (arguments.isPresent()) {
+                lines.add(new ConfigLine(file, number, parts.group(1), arguments.get()));
+            } else {
+                faults.at(file, number, parts.group(1), "a keyword and a value, with all quotes closed");
+            }
+        }
+        return lines;
+    }
+
+    private String text(Path file) {
+        // opening a pipe would wait for ever
+        if (Files.isRegularFile(file)) {
+            try (InputStream input = Files.newInputStream(file)) {
+                byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+                String text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+                if (bytes.length <= MAX_BYTES && text.indexOf('\0') < 0) {
+                    return text;
+                }
+                faults.receiver().accept("'" + file + "'", "UTF-8 text of at most %d MiB".formatted(MAX_BYTES >> 20));
+                return "";
+            } catch (IOException unreadable) {
+                return unreadable(file);
+            }
+        }
+        return unreadable(file);
+    }
+
+    private String unreadable(Path file) {
+        faults.receiver().accept("'" + file + "'", "a file that the user who runs Quiesce can read");
+        return "";
+    }
+}
