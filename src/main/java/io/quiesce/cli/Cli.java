@@ -79,8 +79,9 @@ public final class Cli {
         } catch (ParameterException wrong) {
             return report(console, CommandFailure.usage(explained(wrong)));
         } catch (CommandLine.ExecutionException e) {
-            if (e.getCause() instanceof CommandFailure failure) {
-                return report(console, failure);
+            Throwable cause = e.getCause();
+            if (cause != null && cause instanceof Exit.Reason reason) {
+                return report(console, String.valueOf(cause.getMessage()), reason.exitCode());
             }
             throw e;
         } finally {
@@ -133,10 +134,13 @@ public final class Cli {
 
     /** Prints the failure, and returns its exit code. */
     public static int report(Console console, CommandFailure failure) {
-        String message = String.valueOf(failure.getMessage());
+        return report(console, String.valueOf(failure.getMessage()), failure.exitCode());
+    }
+
+    private static int report(Console console, String message, int exitCode) {
         console.note(message);
         console.document(Map.of("error", message));
-        return failure.exitCode();
+        return exitCode;
     }
 
     private record WithConsole(Console console) implements IFactory {

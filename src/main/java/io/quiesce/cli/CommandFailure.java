@@ -1,7 +1,7 @@
 package io.quiesce.cli;
 
 /** Ends a command with a message for the user, and without a stack trace. */
-public final class CommandFailure extends RuntimeException {
+public final class CommandFailure extends RuntimeException implements Exit.Reason {
 
     private static final long serialVersionUID = 1L;
 
@@ -20,6 +20,7 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(Exit.USAGE, message);
     }
 
+    @Override
     public int exitCode() {
         return exitCode;
     }

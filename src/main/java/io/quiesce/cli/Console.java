@@ -3,10 +3,7 @@ package io.quiesce.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quiesce.basics.Json;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.util.HexFormat;
@@ -14,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
 public final class Console {
 
     private final InputStream in;
-    private final BufferedReader typed;
+    private final Keyboard keyboard;
     private final PrintStream out;
     private final PrintStream err;
     private final Map<String, String> environment;
@@ -38,7 +36,7 @@ public final class Console {
     public Console(
             InputStream in, OutputStream out, OutputStream err, Map<String, String> environment, boolean terminal) {
         this.in = in;
-        this.typed = new BufferedReader(new InputStreamReader(in, UTF_8));
+        this.keyboard = new Keyboard(in);
         this.out = new PrintStream(out, true, UTF_8);
         this.err = new PrintStream(err, true, UTF_8);
         this.environment = Map.copyOf(environment);
@@ -69,9 +67,9 @@ public final class Console {
         return json;
     }
 
-    /** Whether a person can be asked: on a terminal, and without {@code --json}. */
+    /** Whether a person can be asked: on a terminal whose input has not ended, and without {@code --json}. */
     public boolean interactive() {
-        return terminal && !json;
+        return terminal && !json && !keyboard.hasEnded();
     }
 
     /** Returns an environment variable; empty if it is unset or blank. */
@@ -130,19 +128,40 @@ public final class Console {
 
     /** Returns the line that the person types; empty if nobody can be asked, or if the input ends. */
     public Optional<String> ask(String prompt) {
+        return answerTo(prompt, () -> true).map(String::strip);
+    }
+
+    /**
+     * Like {@link #ask}, but tests once a second whether the answer is still wanted. Lines that were typed before the
+     * prompt are dropped, because they cannot answer it.
+     */
+    public Optional<String> askWhile(String prompt, BooleanSupplier wanted) {
+        if (interactive()) {
+            keyboard.dropTypedLines();
+        }
+        return answerTo(prompt, wanted).map(String::strip);
+    }
+
+    /** Like {@link #ask}, without showing what is typed. It also asks with {@code --json}. */
+    public Optional<String> askSecret(String prompt) {
+        java.io.Console device = in == System.in ? System.console() : null;
+        if (!terminal || device == null) {
+            return answerTo(prompt, () -> true);
+        }
+        return Optional.ofNullable(device.readPassword("%s ", Text.of(prompt).value()))
+                .map(String::new);
+    }
+
+    private Optional<String> answerTo(String prompt, BooleanSupplier wanted) {
         if (!interactive()) {
             return Optional.empty();
         }
-        try {
-            prompt(prompt);
-            Optional<String> answer = Optional.ofNullable(typed.readLine()).map(String::strip);
-            if (answer.isEmpty()) {
-                line();
-            }
-            return answer;
-        } catch (IOException terminalGone) {
-            return Optional.empty();
+        prompt(prompt);
+        Optional<String> answer = keyboard.nextLine(wanted);
+        if (answer.isEmpty()) {
+            line();
         }
+        return answer;
     }
 
     /** Returns true only if a person types {@code yes} or {@code y}. */
@@ -168,7 +187,7 @@ public final class Console {
     }
 
     private boolean controlsCursor() {
-        return interactive() && !variable("TERM").orElse("dumb").equals("dumb");
+        return terminal && !json && !variable("TERM").orElse("dumb").equals("dumb");
     }
 
     private String rendered(List<Text> parts) {

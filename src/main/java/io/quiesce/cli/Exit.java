@@ -10,5 +10,10 @@ public final class Exit {
 
     public static final int USAGE = 2;
 
+    /** An exception whose message is written for the user. It ends a command without a stack trace. */
+    public interface Reason {
+        int exitCode();
+    }
+
     private Exit() {}
 }

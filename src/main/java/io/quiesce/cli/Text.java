@@ -65,6 +65,6 @@ public record Text(String value, Style style) {
     }
 
     String coloured() {
-        return style == Style.PLAIN ? value : "\033[" + style.code + "m" + value + "\033[0m";
+        return style == Style.PLAIN || value.isEmpty() ? value : "\033[" + style.code + "m" + value + "\033[0m";
     }
 }

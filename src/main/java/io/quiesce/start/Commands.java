@@ -2,6 +2,13 @@ package io.quiesce.start;
 
 import io.quiesce.cli.Cli;
 import io.quiesce.cli.Console;
+import io.quiesce.cli.remote.AbortCommand;
+import io.quiesce.cli.remote.AnswerCommand;
+import io.quiesce.cli.remote.FollowCommand;
+import io.quiesce.cli.remote.PlanCommand;
+import io.quiesce.cli.remote.RunCommand;
+import io.quiesce.cli.remote.RunsCommand;
+import io.quiesce.cli.remote.StatusCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +27,13 @@ public final class Commands {
         // without a server
 
         // with a server
+        BY_NAME.put("status", () -> StatusCommand.class);
+        BY_NAME.put("runs", () -> RunsCommand.class);
+        BY_NAME.put("plan", () -> PlanCommand.class);
+        BY_NAME.put("run", () -> RunCommand.class);
+        BY_NAME.put("follow", () -> FollowCommand.class);
+        BY_NAME.put("answer", () -> AnswerCommand.class);
+        BY_NAME.put("abort", () -> AbortCommand.class);
     }
 
     private Commands() {}

@@ -7,8 +7,12 @@ import io.quiesce.basics.Json;
 import io.quiesce.start.Commands;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.Collections;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** One call of the command line in this JVM, with what it printed. */
 public record Session(int exitCode, String out, String err) {
@@ -32,8 +36,20 @@ public record Session(int exitCode, String out, String err) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         int exitCode = command.applyAsInt(
-                new Console(new ByteArrayInputStream(input.getBytes(UTF_8)), out, err, environment, terminal));
+                new Console(typed(input), out, err, environment, terminal));
         return new Session(exitCode, out.toString(UTF_8), err.toString(UTF_8));
+    }
+
+    /** Like a person, it gives each line only when the command waits for one. */
+    private static InputStream typed(String input) {
+        return new SequenceInputStream(Collections.enumeration(Stream.of(input.split("(?<=\n)"))
+                .map(line -> new ByteArrayInputStream(line.getBytes(UTF_8)))
+                .toList())) {
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
     }
 
     public JsonNode json() {
