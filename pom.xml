@@ -673,6 +673,20 @@
                     </data>
                     <data>
                       <type>file</type>
+                      <src>${project.basedir}/src/deb/quiesce</src>
+                      <dst>/usr/bin/quiesce</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/src/deb/completion.bash</src>
+                      <dst>/usr/share/bash-completion/completions/quiesce</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
                       <src>${project.basedir}/src/deb/quiesce.service</src>
                       <dst>/usr/lib/systemd/system/quiesce.service</dst>
                     </data>

@@ -329,7 +329,7 @@ class PackageRulesTest {
                         "who only watches must not be able to change anything"),
                 new Knowledge(
                         "cli",
-                        List.of("command", "inventory"),
+                        List.of("api", "command", "inventory"),
                         List.of("picocli..", JACKSON),
                         "it runs without a server, and reaches a running one only by its API"),
                 new Knowledge(

@@ -128,6 +128,9 @@ class DebianPackageIT {
 
         done("apt install ./quiesce.deb");
         assertThat(done("systemd-analyze verify quiesce.service").strip()).isEmpty();
+        assertThat(done("cd / && sudo -u nobody quiesce --version")).containsPattern("Quiesce \\d");
+        assertThat(done("bash -c '. /usr/share/bash-completion/completions/quiesce && complete -p quiesce'"))
+                .contains("-F _quiesce");
     }
 
     private String done(String script) throws IOException {

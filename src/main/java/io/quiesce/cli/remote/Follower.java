@@ -45,11 +45,19 @@ final class Follower {
         try {
             Result result = untilEnd(noWait);
             console.document(result);
-            return exitCode(result.detail().run().status());
+            return result.detail().settled() ? exitCode(result.detail().run().status()) : Exit.FAULT;
         } catch (RequestFailed e) {
             throw CommandFailure.fault(e.getMessage() + "\nThe run was not aborted." + howToGoOn());
         } finally {
-            Runtime.getRuntime().removeShutdownHook(onCtrlC);
+            remove(onCtrlC);
+        }
+    }
+
+    private static void remove(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException exiting) {
+            // Ctrl-C came first, and the hook is running
         }
     }
 
@@ -75,7 +83,8 @@ final class Follower {
                     ? polling.read(() -> server.questions(runId))
                     : List.of();
             boolean asked = putToPerson(questions);
-            if (noWait && !asked && (!questions.isEmpty() || status == RunStatus.stuck)) {
+            boolean stuck = status == RunStatus.stuck || !detail.incidents().isEmpty();
+            if (noWait && !asked && (stuck || !questions.isEmpty())) {
                 console.note("The run needs a person." + howToGoOn());
                 return new Result(detail, questions);
             }

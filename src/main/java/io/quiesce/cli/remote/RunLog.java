@@ -84,7 +84,7 @@ final class RunLog {
         }
     }
 
-    void showProgress(RunDetail detail) {
+    private void showProgress(RunDetail detail) {
         List<String> parts = new ArrayList<>();
         if (detail.series() != null) {
             parts.add(detail.series().progress());

@@ -1,0 +1,29 @@
+# shellcheck shell=bash
+# Completes the commands and options of quiesce. For anything else, Bash offers file names.
+_quiesce() {
+  local current=${COMP_WORDS[COMP_CWORD]} words=
+  local shared='--json --help'
+  local server="--server --token-file --user --ca-file $shared"
+  local start="--reason --node --set $server"
+
+  if ((COMP_CWORD == 1)); then
+    words='lab status runs plan run follow answer abort'
+    [[ $current == -* ]] && words='--help --version --inventory'
+  elif [[ $current == -* ]]; then
+    case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
+      'lab '*) words='--directory= --port= --pace=' ;;
+      'status '*) words="--refresh $server" ;;
+      'runs '*) words="--cluster --runbook --state --text --page $server" ;;
+      'plan '*) words="--run --scripts $start" ;;
+      'run '*) words="--no-wait $start" ;;
+      'follow '*) words="--no-wait $server" ;;
+      'answer '*) words="--task --plan --comment --set $server" ;;
+      'abort '*) words="--reason $server" ;;
+    esac
+  fi
+  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")
+  if [[ ${COMPREPLY[0]-} == *= ]]; then
+    compopt -o nospace
+  fi
+}
+complete -o default -F _quiesce quiesce
