@@ -105,7 +105,9 @@ class CliTest {
     @Test
     void aTableAlignsItsColumnsAndKeepsARowOnOneLine() {
         Session session = Session.capture(Map.of(), "", false, console -> {
-            console.table(new Table("Node", "Note", "More").row("a-long-name", "", "two\nlines").row("b", "x", ""));
+            console.table(new Table("Node", "Note", "More")
+                    .row("a-long-name", "", "two\nlines")
+                    .row("b", "x", ""));
             return 0;
         });
 

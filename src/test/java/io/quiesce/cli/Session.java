@@ -35,8 +35,7 @@ public record Session(int exitCode, String out, String err) {
             Map<String, String> environment, String input, boolean terminal, ToIntFunction<Console> command) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        int exitCode = command.applyAsInt(
-                new Console(typed(input), out, err, environment, terminal));
+        int exitCode = command.applyAsInt(new Console(typed(input), out, err, environment, terminal));
         return new Session(exitCode, out.toString(UTF_8), err.toString(UTF_8));
     }
 

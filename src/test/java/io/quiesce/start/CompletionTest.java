@@ -23,9 +23,9 @@ class CompletionTest {
     void offersEachCommandAndEachOption() throws Exception {
         CommandLine root = Commands.all(Console.ofProcess()).model();
 
-        assertThat(offered("")).containsExactlyInAnyOrderElementsOf(Stream.concat(
-                        Commands.names().stream(), Stream.of("lab"))
-                .toList());
+        assertThat(offered(""))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(Commands.names().stream(), Stream.of("lab"))
+                        .toList());
         for (CommandLine command : root.getSubcommands().values()) {
             assertOffered(command.getCommandName(), command);
         }
@@ -56,7 +56,8 @@ class CompletionTest {
 
     /** Returns what Tab offers at the end of the line. */
     private List<String> offered(String line) throws IOException, InterruptedException {
-        String script = ". \"$1\"; shift; COMP_WORDS=(quiesce \"$@\"); COMP_CWORD=$#; _quiesce; echo \"${COMPREPLY[*]}\"";
+        String script =
+                ". \"$1\"; shift; COMP_WORDS=(quiesce \"$@\"); COMP_CWORD=$#; _quiesce; echo \"${COMPREPLY[*]}\"";
         Process bash = new ProcessBuilder(Stream.concat(
                                 Stream.of("bash", "-c", script, "bash", SCRIPT.toString()),
                                 Stream.of(line.split(" ", -1)))

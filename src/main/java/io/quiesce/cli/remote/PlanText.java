@@ -25,15 +25,23 @@ final class PlanText {
         console.line(Text.bold("Plan: " + plan.title()));
         console.line("Requested by ", plan.startedBy(), plan.reason().isEmpty() ? "." : ": " + plan.reason());
         plan.notes().forEach(console::line);
-        table(plan.changes(), List.of("Since the approval", "Where", "What"), change ->
-                List.of(Text.warning(change.change()), change.where(), change.what()));
-        table(plan.findings(), List.of("Finding", "Where", "What"), finding ->
-                List.of(severity(finding.severity()), finding.subject(), finding.text()));
+        table(
+                plan.changes(),
+                List.of("Since the approval", "Where", "What"),
+                change -> List.of(Text.warning(change.change()), change.where(), change.what()));
+        table(
+                plan.findings(),
+                List.of("Finding", "Where", "What"),
+                finding -> List.of(severity(finding.severity()), finding.subject(), finding.text()));
         checks(plan.checks());
-        table(plan.volumes(), List.of("Open volume", "Held by", "Kind"), volume ->
-                List.of(volume.volume(), volume.holder(), volume.kind()));
-        table(plan.vms(), List.of("Virtual machine", "Node", "State", "Autostart"), vm ->
-                List.of(vm.name(), vm.node(), orEmpty(vm.state()), orEmpty(vm.autostart())));
+        table(
+                plan.volumes(),
+                List.of("Open volume", "Held by", "Kind"),
+                volume -> List.of(volume.volume(), volume.holder(), volume.kind()));
+        table(
+                plan.vms(),
+                List.of("Virtual machine", "Node", "State", "Autostart"),
+                vm -> List.of(vm.name(), vm.node(), orEmpty(vm.state()), orEmpty(vm.autostart())));
         steps(plan.steps());
         console.line();
         console.line(Text.faint("Plan hash: " + plan.hash()));

@@ -32,7 +32,9 @@ final class RunLog {
         List<Event> events = new ArrayList<>();
         for (Activity step : detail.activities()) {
             Instant ended = step.ended();
-            if (ended != null && step.instance().equals(detail.run().id()) && !step.kind().equals("task")) {
+            if (ended != null
+                    && step.instance().equals(detail.run().id())
+                    && !step.kind().equals("task")) {
                 // a step that has failed has ended too, so this does not say "done"
                 String key = step.id() + step.started();
                 events.add(new Event(

@@ -93,7 +93,8 @@ public final class StatusCommand implements Callable<Integer> {
             return;
         }
         Table table = new Table("Check", "Where", "Status", "Result");
-        checks.forEach(check -> table.row(check.name(), check.subject(), Words.state(check.status()), check.sentence()));
+        checks.forEach(
+                check -> table.row(check.name(), check.subject(), Words.state(check.status()), check.sentence()));
         console.line();
         console.table(table);
         checks.stream().filter(check -> !check.status().equals("ok")).forEach(new PlanText(console)::printDetails);

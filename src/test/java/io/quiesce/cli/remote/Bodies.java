@@ -29,7 +29,8 @@ final class Bodies {
     private Bodies() {}
 
     static RunEntry entry(RunStatus status) {
-        return new RunEntry("r1", "hosts-reboot", "Reboot", "racks", "", "ada", "patch day", status, AT, null, null, null);
+        return new RunEntry(
+                "r1", "hosts-reboot", "Reboot", "racks", "", "ada", "patch day", status, AT, null, null, null);
     }
 
     static RunDetail run(RunStatus status) {

@@ -150,7 +150,9 @@ class RemoteCommandsTest {
     void aPersonWhoMayNotAnswerIsNotAsked() {
         server.on("GET /runs/r1/questions", List.of(approval("h1", false)));
 
-        assertThat(typing("approve\n", RUN).out()).contains("You are no approver.").doesNotContain("Your answer");
+        assertThat(typing("approve\n", RUN).out())
+                .contains("You are no approver.")
+                .doesNotContain("Your answer");
         assertThat(server.posted(APPROVAL)).isEmpty();
     }
 
@@ -180,11 +182,11 @@ class RemoteCommandsTest {
 
     @Test
     void aServerThatStaysAwayIsGivenUp() {
-        assertThatThrownBy(() -> Session.capture(Map.of(), "", false, console -> new Polling(
-                                console, Duration.ofMillis(60))
-                        .<Integer>read(() -> {
-                            throw new RequestFailed(RequestFailed.NO_ANSWER, "away");
-                        })))
+        assertThatThrownBy(() ->
+                        Session.capture(Map.of(), "", false, console -> new Polling(console, Duration.ofMillis(60))
+                                .<Integer>read(() -> {
+                                    throw new RequestFailed(RequestFailed.NO_ANSWER, "away");
+                                })))
                 .hasMessage("away");
     }
 
@@ -252,14 +254,17 @@ class RemoteCommandsTest {
         assertThat(ready.out()).contains("Reboot the host", "apt-get upgrade");
         assertThat(blocked.json().path("blocked").asBoolean()).isTrue();
         assertThat(missing.err()).contains("No plan was made.");
-        assertThat(List.of(ready, blocked, missing)).extracting(Session::exitCode).containsExactly(0, 1, 1);
+        assertThat(List.of(ready, blocked, missing))
+                .extracting(Session::exitCode)
+                .containsExactly(0, 1, 1);
     }
 
     @Test
     void aScriptApprovesOnlyWithTheHashOfThePlan() {
         assertThat(script("answer r1 approve").exitCode()).isEqualTo(Exit.USAGE);
         assertThat(script("answer r1 aprove --plan h1").exitCode()).isEqualTo(Exit.USAGE);
-        assertThat(script("answer r1 approve --plan h1 --task other").exitCode()).isEqualTo(Exit.FAULT);
+        assertThat(script("answer r1 approve --plan h1 --task other").exitCode())
+                .isEqualTo(Exit.FAULT);
         assertThat(script("answer r1").out()).contains("Reboot the host", "--plan h1");
         assertThat(server.posted(APPROVAL)).isEmpty();
 
@@ -283,7 +288,8 @@ class RemoteCommandsTest {
         server.on("POST /runs/c1/questions/t2", TAKEN);
 
         assertThat(script("answer r1 retry").err()).contains("--task t1", "--task t2");
-        assertThat(script("answer r1 retry --task t2 --set ticket=7").exitCode()).isEqualTo(Exit.OK);
+        assertThat(script("answer r1 retry --task t2 --set ticket=7").exitCode())
+                .isEqualTo(Exit.OK);
         assertThat(sent("/runs/c1/questions/t2", "fields/ticket")).containsExactly("7");
     }
 
@@ -309,7 +315,8 @@ class RemoteCommandsTest {
 
     @Test
     void aRefreshedStatusWaitsForTheCheck() {
-        server.on("GET /clusters/racks", cluster("unknown", false), cluster("unknown", true), cluster("degraded", false));
+        server.on(
+                "GET /clusters/racks", cluster("unknown", false), cluster("unknown", true), cluster("degraded", false));
         server.on("POST /clusters/racks/check", cluster("unknown", true));
 
         assertThat(script("status racks --refresh").out()).contains("degraded", "hosts-reboot", "onlyNodes");

@@ -76,7 +76,8 @@ final class ScriptedServer implements AutoCloseable {
                     Json.readTree("a body", new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
             requests.add(request);
             Deque<Object> left = answers.get(request.method() + " " + request.path());
-            Object next = left == null ? Reply.refusal(404, "No such thing.") : left.size() > 1 ? left.poll() : left.peek();
+            Object next =
+                    left == null ? Reply.refusal(404, "No such thing.") : left.size() > 1 ? left.poll() : left.peek();
             Reply reply = next instanceof Reply given ? given : new Reply(200, Json.write(next));
             if (reply != CUT) {
                 byte[] body = reply.body().getBytes(UTF_8);

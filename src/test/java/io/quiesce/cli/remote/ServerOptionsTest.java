@@ -140,9 +140,9 @@ class ServerOptionsTest {
         X500Name name = new X500Name("CN=localhost");
         Date until = Date.from(Instant.now().plusSeconds(3600));
         return new JcaX509CertificateConverter()
-                .getCertificate(
-                        new JcaX509v3CertificateBuilder(name, BigInteger.ONE, new Date(0), until, name, keys.getPublic())
-                                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+                .getCertificate(new JcaX509v3CertificateBuilder(
+                                name, BigInteger.ONE, new Date(0), until, name, keys.getPublic())
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
     }
 
     private static HttpsServer https(KeyPair keys, Certificate certificate) throws Exception {

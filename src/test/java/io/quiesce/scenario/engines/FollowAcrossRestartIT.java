@@ -36,7 +36,9 @@ class FollowAcrossRestartIT {
                     String screen = terminal.awaitPrompt().text();
 
                     assertThat(screen).containsSubsequence("The server is back.", "db-2 done");
-                    assertThat(terminal.exitCode()).as("%s%n%s", screen, second.output()).isZero();
+                    assertThat(terminal.exitCode())
+                            .as("%s%n%s", screen, second.output())
+                            .isZero();
                 }
             }
         }
@@ -56,6 +58,12 @@ class FollowAcrossRestartIT {
     private Terminal terminal(int port) throws IOException {
         return new Terminal(
                 Files.createDirectory(directory.resolve("home")),
-                Map.of("QUIESCE_SERVER", "http://127.0.0.1:" + port, "QUIESCE_USER", "operator", "QUIESCE_PASSWORD", "lab"));
+                Map.of(
+                        "QUIESCE_SERVER",
+                        "http://127.0.0.1:" + port,
+                        "QUIESCE_USER",
+                        "operator",
+                        "QUIESCE_PASSWORD",
+                        "lab"));
     }
 }

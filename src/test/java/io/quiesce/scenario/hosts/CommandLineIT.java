@@ -69,7 +69,8 @@ class CommandLineIT extends ScenarioIT {
         Map<String, String> login = Map.of("QUIESCE_SERVER", address(), "QUIESCE_TOKEN", newToken());
 
         assertThat(call(login, "status hosts-lab --refresh", Exit.OK).out()).contains("hosts-rolling-reboot", "patch");
-        assertThat(call(login, "plan hosts-shutdown hosts-lab --reason drill", Exit.OK).out())
+        assertThat(call(login, "plan hosts-shutdown hosts-lab --reason drill", Exit.OK)
+                        .out())
                 .contains("db-1", "Plan hash");
 
         JsonNode first = call(login, "run hosts-shutdown hosts-lab --reason drill --no-wait --json", Exit.FAULT)
@@ -104,7 +105,9 @@ class CommandLineIT extends ScenarioIT {
 
     private static Session call(Map<String, String> environment, String line, int exitCode) {
         Session session = Session.of(environment, "", false, line.split(" "));
-        assertThat(session.exitCode()).as("%s%n%s%s", line, session.out(), session.err()).isEqualTo(exitCode);
+        assertThat(session.exitCode())
+                .as("%s%n%s%s", line, session.out(), session.err())
+                .isEqualTo(exitCode);
         return session;
     }
 }

@@ -18,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a real terminal shows. Each test starts a JVM. */
-@Tag("slow")
-class OnATerminalTest {
+@Tag("matrix")
+@Tag("ci")
+class OnATerminalIT {
 
     private ScriptedServer server;
     private Terminal terminal;
@@ -53,7 +54,9 @@ class OnATerminalTest {
                 .contains("The run goes on.", "quiesce follow r1 --user ada", "quiesce abort r1")
                 .doesNotContain("hunter2");
         assertThat(terminal.exitCode()).isEqualTo(130);
-        assertThat(server.requests).filteredOn(request -> request.method().equals("POST")).hasSize(1);
+        assertThat(server.requests)
+                .filteredOn(request -> request.method().equals("POST"))
+                .hasSize(1);
     }
 
     @Test
