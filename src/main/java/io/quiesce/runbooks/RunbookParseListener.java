@@ -1,5 +1,6 @@
 package io.quiesce.runbooks;
 
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Step;
 import io.quiesce.inventory.Inventory;
@@ -82,6 +83,19 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
         this.runEnd = runEnd;
         this.readOnly = readOnly;
         this.inventory = inventory;
+    }
+
+    /** Returns a listener for diagrams that are only parsed, and never run. */
+    static RunbookParseListener withoutBeans(Inventory inventory) {
+        BeanFactory none = new StaticListableBeanFactory();
+        return new RunbookParseListener(
+                none,
+                none.getBeanProvider(Work.class),
+                none.getBeanProvider(Transcript.class),
+                none.getBeanProvider(DecisionCheck.class),
+                none.getBeanProvider(RunEnd.class),
+                none.getBeanProvider(ReadOnlyEnds.class),
+                inventory);
     }
 
     @Override

@@ -110,7 +110,7 @@ class Assembly {
     /** The steps that diagrams may name. */
     @Bean
     StepCatalogue stepCatalogue() {
-        return StepCatalogue.in("io.quiesce.**.steps");
+        return StepCatalogue.ofProduct();
     }
 
     /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */

@@ -1,5 +1,8 @@
 package io.quiesce.start;
 
+import io.quiesce.cli.inventory.CheckCommand;
+import io.quiesce.cli.inventory.InventoryCommand;
+import io.quiesce.cli.lint.LintCommand;
 import io.quiesce.cli.Cli;
 import io.quiesce.cli.Console;
 import io.quiesce.cli.remote.AbortCommand;
@@ -25,6 +28,9 @@ public final class Commands {
 
     static {
         // without a server
+        BY_NAME.put("check", () -> CheckCommand.class);
+        BY_NAME.put("lint", () -> LintCommand.class);
+        BY_NAME.put("inventory", () -> InventoryCommand.class);
 
         // with a server
         BY_NAME.put("status", () -> StatusCommand.class);

@@ -52,6 +52,11 @@ public final class StepCatalogue {
         return new StepCatalogue(steps, new StepVariables(descriptions));
     }
 
+    /** The steps of all stacks, and the shared ones. */
+    public static StepCatalogue ofProduct() {
+        return in("io.quiesce.**.steps");
+    }
+
     public StepVariables variables() {
         return variables;
     }

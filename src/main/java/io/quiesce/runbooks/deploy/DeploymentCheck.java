@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;
@@ -62,20 +63,43 @@ public final class DeploymentCheck implements Deployer {
         dropEmptyTenant(deployment);
         Map<String, FileText> files = withinLimits(deployment);
         addShippedScripts(deployment, files);
-        List<Violation> violations =
-                new ArrayList<>(rules.violations(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
-        if (violations.stream().map(Violation::rule).anyMatch(BEYOND_LIMITS::contains)) {
-            throw new DeploymentRefused(
-                    violations.stream()
-                            .filter(violation -> BEYOND_LIMITS.contains(violation.rule()))
-                            .toList(),
-                    List.of());
-        }
-        violations.addAll(EngineFaults.in(deployment, files, violations));
+        List<Violation> violations = violations(deployment, files);
         if (!violations.isEmpty()) {
             boolean incomplete = violations.stream().map(Violation::rule).anyMatch(INCOMPLETE::contains);
             throw new DeploymentRefused(violations, incomplete ? neededBeside(files) : List.of());
         }
+    }
+
+    /** Returns the breaches for which the deployment of a runbook from a folder would be refused. Deploys nothing. */
+    public List<Violation> violations(Runbook runbook) {
+        DeploymentEntity deployment = new DeploymentEntity();
+        deployment.setNew(true);
+        runbook.resources().forEach((name, text) -> deployment.addResource(resource(name, text)));
+        try {
+            return violations(deployment, withinLimits(deployment));
+        } catch (DeploymentRefused tooLarge) {
+            return tooLarge.violations();
+        }
+    }
+
+    private List<Violation> violations(DeploymentEntity deployment, Map<String, FileText> files) {
+        List<Violation> violations =
+                new ArrayList<>(rules.violations(new Submission(files, Optional.ofNullable(deployment.getTenantId()))));
+        List<Violation> beyondLimits = violations.stream()
+                .filter(violation -> BEYOND_LIMITS.contains(violation.rule()))
+                .toList();
+        if (!beyondLimits.isEmpty()) {
+            return beyondLimits;
+        }
+        violations.addAll(EngineFaults.in(deployment, files, violations));
+        return violations;
+    }
+
+    private static ResourceEntity resource(String name, String text) {
+        ResourceEntity resource = new ResourceEntity();
+        resource.setName(name);
+        resource.setBytes(text.getBytes(StandardCharsets.UTF_8));
+        return resource;
     }
 
     /** A client may send the field for the tenant although it is empty. The engine would take that for a tenant. */
@@ -111,9 +135,7 @@ public final class DeploymentCheck implements Deployer {
         new ScriptFiles(files)
                 .completion(diagrams, shipped.readScripts().texts())
                 .forEach((name, text) -> {
-                    ResourceEntity resource = new ResourceEntity();
-                    resource.setName(name);
-                    resource.setBytes(text.getBytes(StandardCharsets.UTF_8));
+                    ResourceEntity resource = resource(name, text);
                     resource.setDeploymentId(deployment.getId());
                     resource.setType(ResourceTypes.REPOSITORY.getValue());
                     resource.setCreateTime(deployment.getDeploymentTime());

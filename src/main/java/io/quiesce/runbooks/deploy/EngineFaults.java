@@ -1,5 +1,10 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.runbooks.sandbox.SandboxPlugin;
+import java.util.function.Supplier;
+import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParseListener;
+import org.camunda.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
+import org.camunda.bpm.engine.impl.history.HistoryLevel;
 import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
@@ -7,6 +12,7 @@ import io.quiesce.runbooks.rules.model.Rule;
 import io.quiesce.runbooks.rules.model.Violation;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,9 +29,36 @@ import org.jspecify.annotations.Nullable;
  * Collects the errors that the engine's own parser finds in the diagrams of a deployment. Without this class, the
  * engine would parse the diagrams only after all rules pass. It would also stop at the first faulty file.
  */
-final class EngineFaults {
+public final class EngineFaults {
 
     private EngineFaults() {}
+
+    /** Does some work with an engine that has only its parser: no database, no threads. */
+    public static <T> T withParserOnly(BpmnParseListener listener, Supplier<T> work) {
+        Context.setProcessEngineConfiguration(new ParserOnly(listener));
+        try {
+            return work.get();
+        } finally {
+            Context.removeProcessEngineConfiguration();
+        }
+    }
+
+    private static final class ParserOnly extends StandaloneProcessEngineConfiguration {
+
+        ParserOnly(BpmnParseListener listener) {
+            SandboxPlugin.restrictParser(this);
+            setCustomPostBPMNParseListeners(new ArrayList<>(List.of(listener)));
+            setHistoryLevel(HistoryLevel.HISTORY_LEVEL_NONE);
+            // a rule reports a missing time to live, and the server's default keeps the parser from doing so
+            setEnforceHistoryTimeToLive(false);
+            initExpressionManager();
+            initBusinessCalendarManager();
+            initFormTypes();
+            initFormFieldValidators();
+            initFailedJobCommandFactory();
+            setDeployers(List.of(getBpmnDeployer()));
+        }
+    }
 
     /** Returns the parser's errors, except at places where a rule has already found a breach. */
     static List<Violation> in(DeploymentEntity deployment, Map<String, FileText> files, List<Violation> found) {

@@ -41,6 +41,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
 
         private final Path folder;
         private final FolderScripts scripts;
+        private final ParsedProcesses parsed = new ParsedProcesses();
         private final Set<String> names = new TreeSet<>();
         private final Set<String> ids = new HashSet<>();
         private final Map<String, String> usable = new TreeMap<>();
@@ -74,7 +75,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
         private void leaveOutCopies() {
             Map<String, String> diagrams = new TreeMap<>(usable);
             diagrams.keySet().removeIf(name -> !isDiagram(name));
-            ProcessFiles files = ProcessFiles.among(diagrams, folder);
+            ProcessFiles files = ProcessFiles.among(diagrams, folder, parsed);
             ids.addAll(files.processes());
             usable.keySet()
                     .removeIf(name -> isDiagram(name) && !files.diagrams().containsKey(name));
@@ -90,7 +91,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             Map<String, String> diagrams = new TreeMap<>(shippedDiagrams);
             Map<String, String> forms = new TreeMap<>(shippedForms);
             diagrams.keySet().removeAll(names);
-            diagrams.values().removeIf(xml -> Runbook.idIn(xml).stream().anyMatch(ids::contains));
+            diagrams.values().removeIf(xml -> parsed.idIn(xml).stream().anyMatch(ids::contains));
             Set<String> formsHere = usable.entrySet().stream()
                     .filter(file -> !isDiagram(file.getKey()))
                     .map(file -> Runbook.formIn(file.getKey(), file.getValue()))
@@ -98,7 +99,7 @@ public record FolderRunbooks(List<FolderRunbook> runbooks, List<FolderRefusal> f
             forms.keySet().removeAll(names);
             forms.entrySet().removeIf(form -> formsHere.contains(Runbook.formIn(form.getKey(), form.getValue())));
             usable.forEach((name, text) -> (isDiagram(name) ? diagrams : forms).put(name, text));
-            List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all()).stream()
+            List<FolderRunbook> found = Runbook.among(diagrams, forms, scripts.all(), parsed).stream()
                     // a runbook with an unreadable diagram has its file name as its id
                     .filter(runbook -> ids.contains(runbook.id()) || names.contains(runbook.id()))
                     .map(runbook -> new FolderRunbook(runbook, ofFolder(runbook)))

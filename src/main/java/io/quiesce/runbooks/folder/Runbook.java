@@ -48,11 +48,16 @@ public record Runbook(
      */
     public static List<Runbook> among(
             Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts) {
+        return among(diagrams, forms, scripts, new ParsedProcesses());
+    }
+
+    static List<Runbook> among(
+            Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts, ParsedProcesses parsed) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
         diagrams.forEach((file, xml) -> {
             // a process without an id is a fault, which the check names
-            Optional<Process> process = processIn(xml).filter(found -> found.getId() != null);
+            Optional<Process> process = parsed.in(xml).filter(found -> found.getId() != null);
             if (process.isPresent()) {
                 byProcess.put(process.get().getId(), new ParsedDiagram(file, xml, process.get()));
             } else {
@@ -70,26 +75,10 @@ public record Runbook(
         return runbooks;
     }
 
-    /** Returns the id of the diagram's process; empty if the diagram cannot be read. */
-    static Optional<String> idIn(String xml) {
-        return processIn(xml).map(Process::getId);
-    }
-
     /** Returns the id by which diagrams refer to a form. Falls back to the file's base name if it is unreadable. */
     static String formIn(String file, String text) {
         String byName = file.replaceFirst("(?i)\\.form$", "");
         return Json.parse(text).map(form -> form.path("id").asText(byName)).orElse(byName);
-    }
-
-    /** Returns the diagram's process. Skips pools that are only illustrations, which are marked as not executable. */
-    private static Optional<Process> processIn(String xml) {
-        try {
-            return DiagramText.read(xml).getModelElementsByType(Process.class).stream()
-                    .filter(process -> !"false".equals(process.getAttributeValue("isExecutable")))
-                    .findFirst();
-        } catch (RuntimeException unreadable) {
-            return Optional.empty();
-        }
     }
 
     private static long callers(String id, List<Runbook> runbooks) {

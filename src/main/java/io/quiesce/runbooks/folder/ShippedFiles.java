@@ -18,6 +18,13 @@ public final class ShippedFiles {
         this.forms = forms;
     }
 
+    /** Reads only the jar, whatever lies in the working directory. */
+    public static ShippedFiles inJar() {
+        // nothing can lie below a device
+        Path none = Path.of("/dev/null");
+        return new ShippedFiles(none, none);
+    }
+
     public Path folder() {
         return processes;
     }

@@ -132,7 +132,7 @@ public final class RunbookRules implements DeploymentRules {
                     TOO_MANY_PATHS -> Stream.empty();
             // SizeCheck, LimitRules and WorkBudget come before all other rules
             case LIMIT_EXCEEDED -> Stream.empty();
-            // EngineFaults needs a running engine
+            // EngineFaults needs the engine's parser
             case REFUSED_BY_ENGINE -> Stream.empty();
         };
     }

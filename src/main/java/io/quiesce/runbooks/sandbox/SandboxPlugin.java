@@ -11,14 +11,19 @@ import org.springframework.stereotype.Component;
 
 /** Replaces or disables each part of the engine through which a deployed file could run code. */
 @Component
-final class SandboxPlugin extends AbstractProcessEnginePlugin {
+public final class SandboxPlugin extends AbstractProcessEnginePlugin {
 
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
-        engine.setExpressionManager(new ReadOnlyExpressions());
-        engine.setBpmnParseFactory(RestrictedParse::new);
+        restrictParser(engine);
         engine.setScriptEngineResolver(new NoScriptEngines());
         enableDmnAndCmmn(engine, false);
+    }
+
+    /** Replaces the parts that read a diagram. */
+    public static void restrictParser(ProcessEngineConfigurationImpl engine) {
+        engine.setExpressionManager(new ReadOnlyExpressions());
+        engine.setBpmnParseFactory(RestrictedParse::new);
     }
 
     /**

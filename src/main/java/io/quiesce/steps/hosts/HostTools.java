@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
  */
 @Sends(value = "ps axeww -o pid=,ppid=,sid=,stat=,command=", source = "procps 4.0, ps(1)", seen = "4.0")
 @Component
-final class HostTools {
+public final class HostTools {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
     private static final String WHAT = "the programs of a node";
@@ -32,9 +32,22 @@ final class HostTools {
             section missing missing env setsid ps awk mkdir rm mv cat dd head wc sha256sum sleep
             listed() { ps axeww -o pid=,ppid=,sid=,stat=,command= >/dev/null; }
             section ps listed
+            """;
+
+    private static final String TRY_WRITING =
+            """
             room() {
               umask 077; mkdir -p .quiesce && dd if=/dev/zero of=".quiesce/try.$$" bs=4096 count=1 2>&1; rc=$?
               rm -f ".quiesce/try.$$"; return $rc
+            }
+            section room room
+            """;
+
+    private static final String READ_RIGHTS =
+            """
+            room() {
+              if [ -e .quiesce ]; then [ -d .quiesce ] && [ -w .quiesce ]; else [ -w . ]; fi && return
+              echo 'not writable'; return 1
             }
             section room room
             """;
@@ -49,20 +62,25 @@ final class HostTools {
     List<Finding> lacking(Collection<Target> nodes, CommandRunner runner) {
         List<Finding> findings = new ArrayList<>();
         if (!nodes.isEmpty()) {
-            fanOut.over(nodes, target -> probe(target, runner))
+            fanOut.over(nodes, target -> probe(target, runner, script()))
                     .forEach((target, reading) -> reading.asOptional().ifPresent(findings::addAll));
         }
         return findings;
     }
 
-    private static Reading<List<Finding>> probe(Target target, CommandRunner runner) {
+    /** Looks at one node without writing there, so it does not notice a full disk. */
+    public static Reading<List<Finding>> lackingReadOnly(Target target, CommandRunner runner) {
+        return probe(target, runner, Sections.PRELUDE + LOOK + READ_RIGHTS + Sections.END);
+    }
+
+    private static Reading<List<Finding>> probe(Target target, CommandRunner runner, String script) {
         return Reading.readable(() -> Reading.of(
-                runner.run(target, Command.read("host-tools", script(), DEADLINE)),
+                runner.run(target, Command.read("host-tools", script, DEADLINE)),
                 exited -> new Reading.Read<>(lacks(target.node(), Sections.read(WHAT, exited)))));
     }
 
     static String script() {
-        return Sections.PRELUDE + LOOK + Sections.END;
+        return Sections.PRELUDE + LOOK + TRY_WRITING + Sections.END;
     }
 
     static List<Finding> lacks(String node, Sections sections) {

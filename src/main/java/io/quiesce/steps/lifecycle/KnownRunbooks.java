@@ -41,7 +41,7 @@ public final class KnownRunbooks implements Originals {
     private final Map<String, Map<String, StartSetting>> settings = new TreeMap<>();
     private final List<Stack> supported;
 
-    KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
+    public KnownRunbooks(List<StackSupport> stacks, Inventory inventory) {
         stacks.forEach(stack -> settings.putAll(stack.runbooks()));
         this.supported = stacks.stream().map(StackSupport::stack).toList();
         this.inventory = inventory;

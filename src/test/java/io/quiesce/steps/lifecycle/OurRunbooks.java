@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.cli.inventory.BuiltInStacks;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
@@ -17,14 +18,9 @@ public final class OurRunbooks {
 
     private OurRunbooks() {}
 
-    private record Support(Stack stack, Map<String, Map<String, StartSetting>> runbooks) implements StackSupport {}
-
     /** Returns the runbooks for an inventory with these clusters, which may be of other stacks. */
     public static KnownRunbooks with(Cluster... clusters) {
-        return new KnownRunbooks(
-                List.of(
-                        new Support(OpenVStorage.STACK, OpenVStorageSupport.RUNBOOKS),
-                        new Support(Vxvm.STACK, VxvmSupport.RUNBOOKS)),
+        return new KnownRunbooks(BuiltInStacks.supports(),
                 new Inventory(List.of(clusters)));
     }
 }
