@@ -1,5 +1,6 @@
 package io.quiesce.cli.inventory;
 
+import io.quiesce.secrets.SecretMask;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -25,9 +26,9 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
 
     static ConnectionCheck of(Inventory inventory) {
         List<String> warnings = new ArrayList<>();
-        new Keyring().faults(inventory).forEach(fault -> warnings.add(fault.text() + " " + fault.remedy()));
+        new Keyring().faults(inventory).forEach(fault -> warnings.add("SSH: %s. %s".formatted(fault.text(), fault.remedy())));
         SecretProblem.of(inventory, new SecretFetcher(System.getenv()), true)
-                .forEach(problem -> warnings.add(problem.toString()));
+                .forEach(problem -> warnings.add(text(problem)));
         Map<Target, Node> nodes = AllNodes.of(inventory);
         try (SshCommandRunner plain = new SshCommandRunner(
                         target -> Optional.ofNullable(nodes.get(target)).map(ConnectionCheck::withoutSudo),
@@ -38,6 +39,12 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
             return new ConnectionCheck(
                     warnings, List.copyOf(AllNodes.each(nodes, prober::probe).values()));
         }
+    }
+
+    /** What a secret store says about a failure is shown here only, since it goes into no record. */
+    private static String text(SecretProblem problem) {
+        String said = SecretMask.KNOWN.hide(problem.cause().errorOutput()).strip();
+        return said.isEmpty() ? problem.text() : problem.text() + " The command said: " + said;
     }
 
     private static Node withoutSudo(Node node) {
