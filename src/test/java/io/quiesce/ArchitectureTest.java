@@ -234,7 +234,9 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.quiesce.*..")
                 .and()
-                .resideOutsideOfPackages("io.quiesce.start..", "io.quiesce.ssh..", "io.quiesce.lab..")
+                // check and keyscan only read, and have no transcript
+                .resideOutsideOfPackages(
+                        "io.quiesce.start..", "io.quiesce.ssh..", "io.quiesce.lab..", "io.quiesce.cli.inventory")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quiesce.ssh..", "io.quiesce.lab..")

@@ -317,6 +317,28 @@ class PackageRulesTest {
                                 "org.springframework.."),
                         "who may do what is told from people and groups alone"),
                 new Knowledge(
+                        "cli.inventory",
+                        List.of(
+                                "cli",
+                                "command",
+                                "inventory",
+                                "openvstorage",
+                                "plan",
+                                "power",
+                                "runbooks.folder",
+                                "secrets",
+                                "ssh",
+                                "steps.hosts",
+                                "steps.support",
+                                "vxvm"),
+                        List.of("picocli..", JACKSON),
+                        "it reads the inventory and tries the hosts as the server would, but needs no engine"),
+                new Knowledge(
+                        "cli.lint",
+                        List.of("cli", "execution.catalogue", "inventory", "runbooks", "steps.lifecycle"),
+                        List.of("picocli.."),
+                        "it applies the rules of a deployment, and has none of its own"),
+                new Knowledge(
                         "metrics",
                         List.of("command", "inventory", "lease", "plan", "schedule", "runbooks", "status", "execution"),
                         List.of(
@@ -365,8 +387,11 @@ class PackageRulesTest {
                 .that()
                 .resideInAPackage(itself)
                 .and()
-                // the steps of a stack have a rule of their own
-                .resideOutsideOfPackage("io.quiesce." + knowledge.of() + ".steps..")
+                // the steps of a stack, and the commands that need no server, have rules of their own
+                .resideOutsideOfPackages(
+                        "io.quiesce." + knowledge.of() + ".steps..",
+                        "io.quiesce." + knowledge.of() + ".inventory..",
+                        "io.quiesce." + knowledge.of() + ".lint..")
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(allowed.toArray(String[]::new))
                         .or(describe("are arrays of the JDK's", a -> a.getBaseComponentType()

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks;
 
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Step;
 import io.quiesce.inventory.Inventory;
@@ -39,6 +38,7 @@ import org.camunda.bpm.engine.impl.task.TaskDefinition;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.stereotype.Component;
 
 /**

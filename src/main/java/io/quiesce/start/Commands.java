@@ -1,10 +1,10 @@
 package io.quiesce.start;
 
+import io.quiesce.cli.Cli;
+import io.quiesce.cli.Console;
 import io.quiesce.cli.inventory.CheckCommand;
 import io.quiesce.cli.inventory.InventoryCommand;
 import io.quiesce.cli.lint.LintCommand;
-import io.quiesce.cli.Cli;
-import io.quiesce.cli.Console;
 import io.quiesce.cli.remote.AbortCommand;
 import io.quiesce.cli.remote.AnswerCommand;
 import io.quiesce.cli.remote.FollowCommand;

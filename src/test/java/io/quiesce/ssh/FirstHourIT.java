@@ -1,6 +1,5 @@
 package io.quiesce.ssh;
 
-import java.nio.file.StandardOpenOption;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +12,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,9 @@ class FirstHourIT {
         Path directory = Files.createDirectory(machines.resolve(name));
         OpenSshServer server = new OpenSshServer(directory);
         SERVERS.add(server);
-        Files.writeString(directory.resolve("root/etc/machine-id"), UUID.randomUUID().toString().replace("-", ""));
+        Files.writeString(
+                directory.resolve("root/etc/machine-id"),
+                UUID.randomUUID().toString().replace("-", ""));
         return server;
     }
 
@@ -99,7 +101,8 @@ class FirstHourIT {
             assertThat(log).content().contains("Quiesce is ready");
             String password = Files.readString(log).replaceFirst("(?s).*\n +password +(\\S+).*", "$1");
 
-            assertThat(type(commands.get(4), password + "\n")).contains("web-1", "web-2", "shutdown -h now", "Plan hash");
+            assertThat(type(commands.get(4), password + "\n"))
+                    .contains("web-1", "web-2", "shutdown -h now", "Plan hash");
         } finally {
             server.destroyForcibly().waitFor();
         }
@@ -206,7 +209,8 @@ class FirstHourIT {
 
     /** As OpenSSH computes it. */
     private static String fingerprint(OpenSshServer server) throws IOException {
-        Process keygen = new ProcessBuilder("ssh-keygen", "-lf", server.knownHosts().toString()).start();
+        Process keygen =
+                new ProcessBuilder("ssh-keygen", "-lf", server.knownHosts().toString()).start();
         return new String(keygen.getInputStream().readAllBytes()).split(" ")[1];
     }
 
@@ -222,7 +226,10 @@ class FirstHourIT {
         Files.writeString(folder.resolve("hosts.ini"), blocks("ini").get(0).replace("ops", "sudoer"));
         Files.writeString(
                 folder.resolve("ssh_config"),
-                blocks("text").get(0).replaceAll("HostName .*", "HostName 127.0.0.1").replace("User jump", "User dash")
+                blocks("text")
+                                .get(0)
+                                .replaceAll("HostName .*", "HostName 127.0.0.1")
+                                .replace("User jump", "User dash")
                         + "Host bastion\n Port %d\nHost web-1\n Port %d\nHost web-2\n Port %d\n"
                                 .formatted(bastion.port(), web1.port(), web2.port()));
         Path bin = Files.createDirectory(folder.resolve("bin"));
@@ -233,12 +240,18 @@ class FirstHourIT {
         Files.setPosixFilePermissions(bin.resolve("quiesce"), PosixFilePermissions.fromString("rwx------"));
         String port = String.valueOf(freePort());
         environment.putAll(Map.of(
-                "PATH", bin + File.pathSeparator + System.getenv("PATH"),
-                "HOME", folder.toString(),
-                "LC_ALL", "C.UTF-8",
-                "TERM", "dumb",
-                "SERVER_PORT", port,
-                "QUIESCE_SERVER", "http://127.0.0.1:" + port));
+                "PATH",
+                bin + File.pathSeparator + System.getenv("PATH"),
+                "HOME",
+                folder.toString(),
+                "LC_ALL",
+                "C.UTF-8",
+                "TERM",
+                "dumb",
+                "SERVER_PORT",
+                port,
+                "QUIESCE_SERVER",
+                "http://127.0.0.1:" + port));
     }
 
     private static List<String> blocks(String language) throws IOException {
@@ -258,7 +271,9 @@ class FirstHourIT {
             terminal.getOutputStream().flush();
             boolean ended = terminal.waitFor(3, TimeUnit.MINUTES);
             String shown = Files.readString(screen).replace("\r", "");
-            assertThat(ended && terminal.exitValue() == 0).as("%s%s", command, shown).isTrue();
+            assertThat(ended && terminal.exitValue() == 0)
+                    .as("%s%s", command, shown)
+                    .isTrue();
             return shown;
         } finally {
             terminal.destroyForcibly();

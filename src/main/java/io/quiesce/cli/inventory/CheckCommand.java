@@ -117,7 +117,8 @@ public final class CheckCommand implements Callable<Integer> {
         for (NodeHealth node : nodes) {
             node.probes().stream()
                     .filter(probe -> !probe.problem().isEmpty())
-                    .forEach(probe -> console.line(Text.bold(node.cluster() + "/" + node.node()), ": ", probe.problem()));
+                    .forEach(probe ->
+                            console.line(Text.bold(node.cluster() + "/" + node.node()), ": ", probe.problem()));
         }
     }
 

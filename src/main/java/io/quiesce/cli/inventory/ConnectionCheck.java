@@ -1,6 +1,5 @@
 package io.quiesce.cli.inventory;
 
-import io.quiesce.secrets.SecretMask;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -8,6 +7,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
 import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.secrets.SecretMask;
 import io.quiesce.secrets.SecretProblem;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
@@ -26,7 +26,9 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
 
     static ConnectionCheck of(Inventory inventory) {
         List<String> warnings = new ArrayList<>();
-        new Keyring().faults(inventory).forEach(fault -> warnings.add("SSH: %s. %s".formatted(fault.text(), fault.remedy())));
+        new Keyring()
+                .faults(inventory)
+                .forEach(fault -> warnings.add("SSH: %s. %s".formatted(fault.text(), fault.remedy())));
         SecretProblem.of(inventory, new SecretFetcher(System.getenv()), true)
                 .forEach(problem -> warnings.add(text(problem)));
         Map<Target, Node> nodes = AllNodes.of(inventory);

@@ -84,7 +84,8 @@ final class ImportCommand implements Callable<Integer> {
                 output.toString(), imported.clusters().size(), imported.nodes().size(), imported.omissions(), faults());
         console.line("Wrote ", output, ": ", CheckCommand.size(report.clusters(), report.nodes()), ".");
         report.omissions()
-                .forEach(omission -> console.line(isMissingHost(omission) ? Text.bad(omission.sentence()) : omission.sentence()));
+                .forEach(omission ->
+                        console.line(isMissingHost(omission) ? Text.bad(omission.sentence()) : omission.sentence()));
         report.faults().forEach(fault -> console.line(Text.bad("Correct " + fault)));
         console.document(report);
         boolean whole =
@@ -99,7 +100,8 @@ final class ImportCommand implements Callable<Integer> {
     private String read() {
         Path file = input == null || input.toString().equals("-") ? null : input;
         if (file == null && console.interactive()) {
-            throw CommandFailure.usage("Name a file, or use a pipe: ansible-inventory --list | quiesce inventory import");
+            throw CommandFailure.usage(
+                    "Name a file, or use a pipe: ansible-inventory --list | quiesce inventory import");
         }
         try (InputStream in = file == null ? console.input() : Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);

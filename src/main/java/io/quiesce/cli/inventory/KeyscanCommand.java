@@ -75,7 +75,8 @@ final class KeyscanCommand implements Callable<Integer> {
             report = collect(AllNodes.of(inventory), runner);
         }
         report.failures()
-                .forEach(failure -> console.line(Text.bad(failure.node()), ": ", failure.problem(), ". ", failure.remedy()));
+                .forEach(failure ->
+                        console.line(Text.bad(failure.node()), ": ", failure.problem(), ". ", failure.remedy()));
         long added = report.keys().stream().filter(Key::added).count();
         long left = report.keys().size() - added;
         boolean done = left == 0 && report.failures().isEmpty();
@@ -101,7 +102,8 @@ final class KeyscanCommand implements Callable<Integer> {
                     .toList();
             List<HostKeyScan.Unknown> added = offer(fresh);
             fresh.forEach(key -> keys.add(shown(key, added.contains(key))));
-            List<List<Object>> trusted = added.stream().map(KeyscanCommand::place).toList();
+            List<List<Object>> trusted =
+                    added.stream().map(KeyscanCommand::place).toList();
             scans.forEach((target, found) -> {
                 if (unknown(found).stream().noneMatch(key -> key.isJumpHost() && trusted.contains(place(key)))) {
                     open.remove(target);
@@ -175,8 +177,7 @@ final class KeyscanCommand implements Callable<Integer> {
 
     private static void append(Path knownHosts, String line) {
         if (Files.exists(knownHosts) && !Files.isRegularFile(knownHosts)) {
-            throw CommandFailure.fault(
-                    knownHosts + " is no ordinary file. Name one as known-hosts in the inventory.");
+            throw CommandFailure.fault(knownHosts + " is no ordinary file. Name one as known-hosts in the inventory.");
         }
         try {
             Files.createDirectories(knownHosts.toAbsolutePath().resolveSibling(""));

@@ -51,7 +51,9 @@ final class NodeProber {
     }
 
     private static boolean isRoot(CommandResult id) {
-        return id instanceof Exited exited && exited.ok() && exited.out().text().strip().equals("0");
+        return id instanceof Exited exited
+                && exited.ok()
+                && exited.out().text().strip().equals("0");
     }
 
     private static Probe login(CommandResult id) {

@@ -66,8 +66,7 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
             String word = id.split("-", -1)[0];
             if (Site.STACK.isOf(id)) {
                 sites.add(new Site("any", List.of(), Schedule.NONE, Optional.empty()));
-            } else if (Stack.isWord(word)
-                    && BuiltInStacks.stacks().stream().noneMatch(Stack.called(word)::overlaps)) {
+            } else if (Stack.isWord(word) && BuiltInStacks.stacks().stream().noneMatch(Stack.called(word)::overlaps)) {
                 clusters.add(new Cluster("any", Stack.called(word), List.of(), List.of()));
             }
         }

@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.files.FileKind;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.LimitExceeded;
@@ -8,6 +7,7 @@ import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.SizeCheck;
 import io.quiesce.runbooks.folder.FolderFileContent;
 import io.quiesce.runbooks.folder.FolderFiles;
+import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.ShippedFiles;
 import io.quiesce.runbooks.refusals.DeploymentRefused;
 import io.quiesce.runbooks.rules.DeploymentRules;

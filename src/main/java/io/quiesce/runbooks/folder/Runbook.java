@@ -1,7 +1,6 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.basics.Json;
-import io.quiesce.runbooks.files.DiagramText;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.files.ScriptFiles;
 import java.util.ArrayDeque;
@@ -52,7 +51,10 @@ public record Runbook(
     }
 
     static List<Runbook> among(
-            Map<String, String> diagrams, Map<String, String> forms, Map<String, String> scripts, ParsedProcesses parsed) {
+            Map<String, String> diagrams,
+            Map<String, String> forms,
+            Map<String, String> scripts,
+            ParsedProcesses parsed) {
         Map<String, ParsedDiagram> byProcess = new TreeMap<>();
         List<Runbook> runbooks = new ArrayList<>();
         diagrams.forEach((file, xml) -> {

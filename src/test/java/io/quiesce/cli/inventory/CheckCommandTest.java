@@ -103,8 +103,7 @@ class CheckCommandTest {
 
     private Session check(String text, String... options) throws IOException {
         Files.writeString(file(), text);
-        return Session.of(Stream.concat(
-                        Stream.of("check", "--inventory=" + file()), Stream.of(options))
+        return Session.of(Stream.concat(Stream.of("check", "--inventory=" + file()), Stream.of(options))
                 .toArray(String[]::new));
     }
 }

@@ -34,7 +34,12 @@ class ImportCommandTest {
     @Test
     void carriesOverGroupsAddressesUsersKeysAndBastions() {
         Session session = imported(
-                LIST, "--cluster=storage=ceph", "--cluster=web=hosts", "--role=mons=mon", "--role=osds=osd", "--fact=rack");
+                LIST,
+                "--cluster=storage=ceph",
+                "--cluster=web=hosts",
+                "--role=mons=mon",
+                "--role=osds=osd",
+                "--fact=rack");
 
         assertThat(session.exitCode()).as(session.out()).isZero();
         assertThat(output)

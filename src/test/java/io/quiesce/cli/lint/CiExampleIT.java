@@ -84,7 +84,8 @@ class CiExampleIT {
     }
 
     private Job job() throws IOException, InterruptedException {
-        String block = Files.readString(Path.of("docs/how-to/deploy-runbooks.md")).split("```(yaml)?")[1];
+        String block =
+                Files.readString(Path.of("docs/how-to/deploy-runbooks.md")).split("```(yaml)?")[1];
         Map<String, Map<String, List<String>>> jobs = new Yaml().load(block);
         ProcessBuilder shell = new ProcessBuilder(
                         "sh", "-ec", String.join("\n", jobs.get("quiesce").get("script")))
@@ -92,7 +93,9 @@ class CiExampleIT {
                 .redirectErrorStream(true);
         shell.environment().clear();
         shell.environment()
-                .put("PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
+                .put(
+                        "PATH",
+                        Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
         shell.environment().put("QUIESCE_JAR", System.getProperty("packagedJar"));
         Process process = shell.start();
         String log = new String(process.getInputStream().readAllBytes());

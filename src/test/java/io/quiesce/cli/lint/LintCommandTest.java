@@ -45,7 +45,10 @@ class LintCommandTest {
                 copy("hosts-shutdown", "hosts-b", "processes/b.bpmn"),
                 " default=\"Flow_PlanApproved_PlanWasRejected\"",
                 "");
-        edit(copy("hosts-shutdown", "hosts-c", "c.bpmn"), "name=\"result\" value=\"good\"", "name=\"sets\" value=\"x\"");
+        edit(
+                copy("hosts-shutdown", "hosts-c", "c.bpmn"),
+                "name=\"result\" value=\"good\"",
+                "name=\"sets\" value=\"x\"");
         Files.writeString(folder.resolve("d.bpmn"), "<bpmn:definitions");
 
         Session lint = Session.of("lint", folder.toString(), "--json");
@@ -68,7 +71,9 @@ class LintCommandTest {
         Session lint = Session.of("lint", folder.toString());
 
         assertThat(lint.exitCode()).isEqualTo(1);
-        assertThat(lint.out()).containsPattern("mine.bpmn, \\w+ \\[unusable-script]").contains("The file lonely.form");
+        assertThat(lint.out())
+                .containsPattern("mine.bpmn, \\w+ \\[unusable-script]")
+                .contains("The file lonely.form");
     }
 
     @Test
@@ -97,7 +102,8 @@ class LintCommandTest {
         Files.createDirectories(file.getParent());
         return Files.writeString(
                 file,
-                Files.readString(Path.of("processes", original + ".bpmn")).replace('"' + original + '"', '"' + id + '"'));
+                Files.readString(Path.of("processes", original + ".bpmn"))
+                        .replace('"' + original + '"', '"' + id + '"'));
     }
 
     private static void edit(Path file, String from, String to) throws IOException {
