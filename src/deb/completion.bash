@@ -7,11 +7,17 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab status runs plan run follow answer abort'
+    words='lab check lint inventory status runs plan run follow answer abort'
     [[ $current == -* ]] && words='--help --version --inventory'
+  elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
+    words='import keyscan'
   elif [[ $current == -* ]]; then
     case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
       'lab '*) words='--directory= --port= --pace=' ;;
+      'check '*) words="--inventory --connect --cluster $shared" ;;
+      'lint '*) words="--inventory $shared" ;;
+      'inventory import') words="--output --cluster --role --fact --ssh-config --force $shared" ;;
+      'inventory keyscan') words="--inventory --cluster --accept $shared" ;;
       'status '*) words="--refresh $server" ;;
       'runs '*) words="--cluster --runbook --state --text --page $server" ;;
       'plan '*) words="--run --scripts $start" ;;
