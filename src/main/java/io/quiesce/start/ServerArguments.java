@@ -29,7 +29,7 @@ record ServerArguments(List<String> forSpring) {
                 // Spring would read a bare switch as an empty string, not as true
                 options.add(SWITCHES.contains(argument) ? argument + "=true" : argument);
             } else if (!argument.isEmpty()) {
-                throw refusal(notAnOption(nameOf(argument), i == 0 ? "" : args[i - 1]));
+                throw refusal(notAnOption(args, i));
             }
         }
         return new ServerArguments(List.copyOf(options));
@@ -42,14 +42,17 @@ record ServerArguments(List<String> forSpring) {
         return "--quiesce.inventory=" + file;
     }
 
-    private static String notAnOption(String word, String previous) {
+    private static String notAnOption(String[] args, int index) {
+        String word = nameOf(args[index]);
+        String previous = index == 0 ? "" : args[index - 1];
         List<String> commands =
                 Stream.concat(Commands.names().stream(), Stream.of("lab")).toList();
         if (word.startsWith("-")) {
             return unknownOption(word, word.replaceFirst("^-+D?", ""));
         }
-        if (commands.contains(word)) {
-            return "The command comes first: quiesce %s [OPTIONS].".formatted(word);
+        Optional<String> later = Stream.of(args).filter(commands::contains).findFirst();
+        if (later.isPresent() && args[0].startsWith("-")) {
+            return "The command comes first: quiesce %s [OPTIONS].".formatted(later.get());
         }
         if (previous.startsWith("--") && !previous.contains("=")) {
             return SettingNames.isKnown(previous.substring(2))

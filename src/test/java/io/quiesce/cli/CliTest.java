@@ -48,6 +48,7 @@ class CliTest {
     @CsvSource({
         "status --sever=x, Did you mean --server?",
         "status a b, Unexpected argument b",
+        "status --json=true, --json",
         "abort 17, --reason",
         "run hosts-shutdown, CLUSTER",
         "plan hosts-shutdown, RUNBOOK and CLUSTER",

@@ -78,6 +78,8 @@ class ServerArgumentsTest {
         "mine.yml, Did you mean --inventory=mine.yml?",
         "lba, Did you mean lab?",
         "--server.port=1 lab, The command comes first",
+        "--user ada status, The command comes first",
+        "stauts, Did you mean status?",
         "frobnicate, The commands are",
         "--, Unknown option --",
         "--=x, Unknown option --",

@@ -89,13 +89,15 @@ public final class AnswerCommand implements Callable<Integer> {
     }
 
     private AnswerRequest given(Server server, Question question) {
-        List<String> choices =
-                question.choices().stream().map(Question.Choice::value).toList();
-        if (!choices.isEmpty() && (decision == null || !choices.contains(decision))) {
+        boolean hasChoices = !question.choices().isEmpty();
+        List<String> choices = hasChoices
+                ? question.choices().stream().map(Question.Choice::value).toList()
+                : List.of(Dialogue.DONE);
+        if (decision == null || !choices.contains(decision)) {
             throw CommandFailure.usage("The question '%s' takes one of these decisions: %s."
                     .formatted(question.title(), String.join(", ", choices)));
         }
-        return new AnswerRequest(decision, comment, hashOfReadPlan(server, question), Map.copyOf(fields));
+        return new AnswerRequest(hasChoices ? decision : null, comment, hashOfReadPlan(server, question), Map.copyOf(fields));
     }
 
     private @Nullable String hashOfReadPlan(Server server, Question question) {

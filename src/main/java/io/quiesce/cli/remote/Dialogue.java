@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** One question that was printed, and can now be put to the person. No answer has a default. */
 final class Dialogue {
 
+    /** Stands for the decision if a question has no choices. */
+    static final String DONE = "done";
+
     private final Console console;
     private final Server server;
     private final Question question;
@@ -93,10 +96,10 @@ final class Dialogue {
 
     /** Returns the command that answers without a dialogue. */
     String command() {
-        return server.command("answer %s%s --task %s%s"
+        return server.command("answer %s %s --task %s%s"
                 .formatted(
                         question.run(),
-                        question.choices().isEmpty() ? "" : " DECISION",
+                        question.choices().isEmpty() ? DONE : "DECISION",
                         question.task(),
                         printedPlan == null ? "" : " --plan " + printedPlan));
     }
@@ -135,7 +138,7 @@ final class Dialogue {
                 fields.put(field.key(), value);
             }
         }
-        if (decision == null && ask("Type done to complete this task:", "done"::equals) == null) {
+        if (decision == null && ask("Type done to complete this task:", DONE::equals) == null) {
             return Optional.empty();
         }
         return Optional.of(new AnswerRequest(decision, comment, printedPlan, fields));

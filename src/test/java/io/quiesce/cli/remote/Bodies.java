@@ -121,6 +121,11 @@ final class Bodies {
                 null);
     }
 
+    static Question withoutChoices() {
+        return new Question(
+                "r1", "", "t1", "", "Swap the disk", AT, List.of(), true, "", List.of(), List.of(), List.of(), null);
+    }
+
     static ClusterEntry cluster(String state, boolean checking) {
         return new ClusterEntry(
                 "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), null);

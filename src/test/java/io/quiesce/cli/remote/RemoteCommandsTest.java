@@ -283,6 +283,17 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void aTaskWithoutChoicesIsCompletedByTheWordDone() {
+        server.on("GET /runs/r1/questions", List.of(Bodies.withoutChoices()));
+
+        assertThat(typing("\n", "answer r1").exitCode()).isEqualTo(Exit.FAULT);
+        assertThat(typing("done\n", "answer r1").exitCode()).isEqualTo(Exit.OK);
+        assertThat(script("answer r1 done").exitCode()).isEqualTo(Exit.OK);
+
+        assertThat(server.posted(APPROVAL)).hasSize(2).noneMatch(body -> body.hasNonNull("decision"));
+    }
+
+    @Test
     void oneOfSeveralQuestionsMustBeNamed() {
         server.on("GET /runs/r1/questions", List.of(approval("h1", true), failure()));
         server.on("POST /runs/c1/questions/t2", TAKEN);
