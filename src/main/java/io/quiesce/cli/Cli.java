@@ -55,7 +55,8 @@ public final class Cli {
 
     private static void addSharedOptions(CommandLine command) {
         command.getCommandSpec()
-                .addOption(OptionSpec.builder("--json").arity("0")
+                .addOption(OptionSpec.builder("--json")
+                        .arity("0")
                         .description("Print the result as JSON, and ask nothing.")
                         .build())
                 .addOption(OptionSpec.builder("-h", "--help")

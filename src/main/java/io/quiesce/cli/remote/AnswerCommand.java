@@ -97,7 +97,8 @@ public final class AnswerCommand implements Callable<Integer> {
             throw CommandFailure.usage("The question '%s' takes one of these decisions: %s."
                     .formatted(question.title(), String.join(", ", choices)));
         }
-        return new AnswerRequest(hasChoices ? decision : null, comment, hashOfReadPlan(server, question), Map.copyOf(fields));
+        return new AnswerRequest(
+                hasChoices ? decision : null, comment, hashOfReadPlan(server, question), Map.copyOf(fields));
     }
 
     private @Nullable String hashOfReadPlan(Server server, Question question) {

@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -79,7 +78,7 @@ final class ScriptedServer implements AutoCloseable {
             Deque<Object> left = answers.get(request.method() + " " + request.path());
             Object next =
                     left == null ? Reply.refusal(404, "No such thing.") : left.size() > 1 ? left.poll() : left.peek();
-            Reply reply = next instanceof Reply given ? given : new Reply(200, Json.write(Objects.requireNonNull(next)));
+            Reply reply = next instanceof Reply given ? given : new Reply(200, Json.write(next));
             if (reply != CUT) {
                 byte[] body = reply.body().getBytes(UTF_8);
                 exchange.getResponseHeaders().add("Location", "/login");
