@@ -2,5 +2,6 @@
 create table run_inventory (
     root_id varchar(64) not null primary key references lease (root_id) on delete cascade,
     version varchar(64) not null,
-    content text        not null
+    content text        not null,
+    logins  text        not null
 );

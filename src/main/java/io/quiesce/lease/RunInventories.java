@@ -19,21 +19,26 @@ public final class RunInventories {
         this.jdbc = jdbc;
     }
 
-    /** @param version the id of the text's reading */
-    public void keep(String runId, String version, String text) {
-        jdbc.sql("insert into run_inventory (root_id, version, content) values (?, ?, ?)")
-                .params(runId, version, text)
+    /**
+     * @param version the id of the text's reading
+     * @param logins where that reading has found the nodes, as JSON
+     */
+    public record InventoryCopy(String version, String text, String logins) {}
+
+    public void keep(String runId, InventoryCopy copy) {
+        jdbc.sql("insert into run_inventory (root_id, version, content, logins) values (?, ?, ?, ?)")
+                .params(runId, copy.version(), copy.text(), copy.logins())
                 .update();
     }
 
     /** Gives this inventory to the runs that an earlier release has started. */
-    public void keepWhereMissing(String version, String text) {
+    public void keepWhereMissing(InventoryCopy copy) {
         jdbc.sql(
                         """
-                        insert into run_inventory (root_id, version, content)
-                        select root_id, cast(? as varchar(64)), cast(? as text) from lease l
+                        insert into run_inventory (root_id, version, content, logins)
+                        select root_id, cast(? as varchar(64)), cast(? as text), cast(? as text) from lease l
                         where site_run is null and not exists (select 1 from run_inventory where root_id = l.root_id)""")
-                .params(version, text)
+                .params(copy.version(), copy.text(), copy.logins())
                 .update();
     }
 
@@ -52,10 +57,10 @@ public final class RunInventories {
     }
 
     /** Returns empty if no lock has this version any more. */
-    public Optional<String> text(String version) {
-        return jdbc.sql("select content from run_inventory where version = ? fetch first 1 rows only")
+    public Optional<InventoryCopy> copy(String version) {
+        return jdbc.sql("select content, logins from run_inventory where version = ? fetch first 1 rows only")
                 .param(version)
-                .query((row, index) -> row.getString("content"))
+                .query((row, index) -> new InventoryCopy(version, row.getString("content"), row.getString("logins")))
                 .optional();
     }
 }

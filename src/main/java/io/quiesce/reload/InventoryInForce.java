@@ -7,6 +7,7 @@ import io.quiesce.inventory.yaml.InventoryVersion;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.RunInventories;
+import io.quiesce.lease.RunInventories.InventoryCopy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class InventoryInForce implements BeforeStep {
         this.stored = stored;
         InventoryVersion first = file.lastGood();
         this.state = new AtomicReference<>(new State(0, first, Map.of(), new MergedInventory(first, Map.of())));
-        stored.keepWhereMissing(first.id(), first.text());
+        stored.keepWhereMissing(copyOf(first));
         catchUp();
     }
 
@@ -80,24 +81,30 @@ public final class InventoryInForce implements BeforeStep {
         state.updateAndGet(other -> other.query() > query ? other : after);
     }
 
-    /** Falls back to the file if a run's copy has become faulty. The run's plan and machines are checked as ever. */
     private InventoryVersion load(String id, InventoryVersion lastGood) {
-        String text = stored.text(id).orElse(lastGood.text());
+        InventoryCopy copy = stored.copy(id).orElseGet(() -> copyOf(lastGood));
+        return new InventoryVersion(id, copy.text(), NodeLogins.restored(copy.logins(), parsed(copy, lastGood)));
+    }
+
+    /** Falls back to the file if a run's copy has become faulty. The run's plan and machines are checked as ever. */
+    private Inventory parsed(InventoryCopy copy, InventoryVersion lastGood) {
         try {
-            return new InventoryVersion(
-                    id, text, text.equals(lastGood.text()) ? lastGood.inventory() : file.parse(text));
+            return copy.text().equals(lastGood.text()) ? lastGood.inventory() : file.parse(copy.text());
         } catch (InventoryFaults faulty) {
-            if (unreadableVersions.add(id)) {
+            if (unreadableVersions.add(copy.version())) {
                 log.warn("A run's copy of the inventory is unusable, so it takes the file. {}", faulty.getMessage());
             }
-            return new InventoryVersion(id, text, lastGood.inventory());
+            return lastGood.inventory();
         }
     }
 
     /** Stores the inventory of a run, in the transaction that has taken its lock. */
     public void keepFor(Lease lease) {
-        InventoryVersion source = now().merged().sourceOf(lease.cluster());
-        stored.keep(lease.runId(), source.id(), source.text());
+        stored.keep(lease.runId(), copyOf(now().merged().sourceOf(lease.cluster())));
+    }
+
+    private static InventoryCopy copyOf(InventoryVersion version) {
+        return new InventoryCopy(version.id(), version.text(), NodeLogins.of(version.inventory()));
     }
 
     /** Returns why these clusters cannot be locked: one shares a machine with a cluster whose change is pending. */

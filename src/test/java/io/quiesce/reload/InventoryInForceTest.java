@@ -141,6 +141,22 @@ class InventoryInForceTest {
     }
 
     @Test
+    void aRestartedEngineKeepsTheAddressThatAnSshConfigHasChanged() {
+        String text = "quiesce: { clusters: [{ name: web, stack: hosts, ssh: { config: config },"
+                + " nodes: [{ name: a, address: alias }] }] }";
+        write(folder.resolve("config"), "Host alias\n HostName 127.0.0.1\n Port 2201\n User ops\n");
+        Engine before = new Engine("first", text);
+        before.lock("web", "run");
+        write(folder.resolve("config"), "Host alias\n HostName 127.0.0.2\n Port 2299\n User root\n");
+
+        Engine restarted = new Engine("first", text);
+
+        assertThat(restarted.inForce.inventory().entries())
+                .isEqualTo(before.inForce.inventory().entries());
+        assertThat(restarted.inForce.pending()).containsExactly(new PendingChange("web", false));
+    }
+
+    @Test
     void aSecondEngineWithAnotherFileTakesTheNodesOfTheRunBeforeItsStep() {
         Engine second = new Engine("second", text(OTHER_WEB));
         engine.lock("web", "run");
