@@ -14,7 +14,9 @@ public record RunDetail(
                                 "The state in which the run left the cluster, or what its plan asks. Otherwise the sentence.")
                 String headline,
         @Schema(description = "What a person should do. May be empty.") String advice,
-        @Schema(description = "Whether the run has ended, its clean-up is over and its cluster has been checked.")
+        @Schema(
+                        description =
+                                "Whether the run has ended, its clean-up is over or stuck, and its cluster has been checked.")
                 boolean settled,
         @Schema(description = "The id of the runbook to start next.") @Nullable String next,
         @Schema(description = "Why the active run can no longer be aborted.") @Nullable String noAbort,

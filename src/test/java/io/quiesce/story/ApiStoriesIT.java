@@ -114,7 +114,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(run)
                 .endsWith(body(operator.get(Routes.CLUSTERS + "/hosts"), 200, ClusterEntry.class)
                         .heldBy());
-        assertRefused(tryToStart(SHUTDOWN, REASON, null), 400, "hosts");
+        assertRefused(tryToStart(SHUTDOWN, REASON, null), 409, "hosts");
         assertRefused(answer(run, approval, "approve", null), 400, "planHash");
         assertRefused(answer(run, approval, "approve", "0123"), 409, "0123");
         assertRefused(answer(run, approval, "maybe", plan.hash()), 400, "maybe");

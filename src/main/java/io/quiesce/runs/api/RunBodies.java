@@ -64,7 +64,8 @@ final class RunBodies {
                 summary.sentence(),
                 summary.headline(),
                 summary.todo(),
-                !live.mayChange(),
+                // a stuck clean-up waits for a person, perhaps for days
+                !live.mayChange() || live.kept() == KeptReason.stuck,
                 Optional.ofNullable(summary.next()).map(NextRunbook::key).orElse(null),
                 live.noAbort(),
                 live.hindrance(),

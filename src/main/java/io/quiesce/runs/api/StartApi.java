@@ -7,9 +7,11 @@ import io.quiesce.api.RunbookEntry;
 import io.quiesce.api.StartRequest;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.Leases;
 import io.quiesce.plan.Remedy;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.forms.FormField;
+import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.start.GivenValues;
@@ -20,6 +22,7 @@ import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +53,7 @@ final class StartApi {
     private final StartFormReader forms;
     private final FurtherFields diagrams;
     private final RuntimeService runtime;
+    private final Leases leases;
     private final RunEntries entries;
 
     StartApi(
@@ -59,6 +63,7 @@ final class StartApi {
             StartFormReader forms,
             FurtherFields diagrams,
             RuntimeService runtime,
+            Leases leases,
             RunEntries entries) {
         this.inventory = inventory;
         this.startable = startable;
@@ -66,6 +71,7 @@ final class StartApi {
         this.forms = forms;
         this.diagrams = diagrams;
         this.runtime = runtime;
+        this.leases = leases;
         this.entries = entries;
     }
 
@@ -109,8 +115,19 @@ final class StartApi {
             }
             values.put(PLAN_ONLY, true);
         }
-        return entries.of(runtime.startProcessInstanceByKey(runbook, GivenValues.variables(values))
-                .getId());
+        return entries.of(start(runbook, cluster, values));
+    }
+
+    /** The engine refuses every start with 400. A program must be able to tell a lock from a mistake of its own. */
+    private String start(String runbook, String cluster, Map<String, @Nullable Object> values) {
+        try {
+            return runtime.startProcessInstanceByKey(runbook, GivenValues.variables(values))
+                    .getId();
+        } catch (RequestRefused refused) {
+            boolean isLocked =
+                    !values.containsKey(PLAN_ONLY) && leases.of(cluster).isPresent();
+            throw isLocked ? new RequestRefused(Status.CONFLICT, String.valueOf(refused.getMessage())) : refused;
+        }
     }
 
     private static String required(String name, @Nullable String value) {
