@@ -7,9 +7,10 @@ quiesce:
   # Defaults for all nodes. A cluster or a node can override them in its own ssh map.
   ssh:
     user: root
-    identity: ~/.ssh/id_ed25519         # a private key without a passphrase
+    identity: ~/.ssh/id_ed25519         # or a list; see also agent and passphrase-file
     known-hosts: ~/.ssh/known_hosts     # a host that is not listed here is sent nothing
     # jump: ops@bastion:22
+    # config: ~/.ssh/config             # in place of the keys above; addresses may then be aliases
 
   clusters:
 

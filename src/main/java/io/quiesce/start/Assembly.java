@@ -116,7 +116,11 @@ class Assembly {
     /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
-        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
+        SshCommandRunner shells =
+                new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
+        shells.readKeys(inventory);
+        inventory.onChange(() -> shells.readKeys(inventory));
+        return shells;
     }
 
     /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */

@@ -64,10 +64,16 @@ final class OpenSshServer implements AutoCloseable {
     }
 
     OpenSshServer(Path directory) throws Exception {
+        this(directory, Files.createDirectory(directory.resolve("nothing more")));
+    }
+
+    /** @param more becomes {@code /etc/ssh/more}; its file {@code sshd_config} is read before the usual one */
+    OpenSshServer(Path directory, Path more) throws Exception {
         this.directory = directory;
         root = Files.createDirectory(directory.resolve("root"));
         log = directory.resolve("log");
         copy(SOURCE.resolve("etc"), root.resolve("etc"));
+        copy(more, root.resolve("etc/ssh/more"));
         hostKey = SshServerFixture.newKey();
         KeyPair login = SshServerFixture.newKey();
         write(hostKey, root.resolve("etc/ssh/host_key"));
@@ -157,6 +163,15 @@ final class OpenSshServer implements AutoCloseable {
 
     Path home(String account) {
         return root.resolve("home").resolve(account);
+    }
+
+    /** Lets these public keys into an account, and no others but the server's own identity. */
+    void authorize(String account, Path... publicKeys) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (Path key : publicKeys) {
+            lines.append(Files.readString(key));
+        }
+        Files.writeString(root.resolve("etc/ssh/keys_of_" + account), lines);
     }
 
     /** From now on the commands for this account run through sudo. */

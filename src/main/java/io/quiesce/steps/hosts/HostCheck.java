@@ -184,7 +184,7 @@ public final class HostCheck {
             String node, Reading<InspectedHost> reading, boolean mayBeOff, NeededPrograms programs) {
         if (reading instanceof Reading.NotRead<InspectedHost> silent) {
             FindingSeverity severity = mayBeOff ? FindingSeverity.INFORMS : FindingSeverity.BLOCKS;
-            return List.of(Finding.of(severity, node, HostCode.NO_ANSWER, silent.why()));
+            return List.of(Finding.of(severity, node, HostCode.of(silent), silent.why()));
         }
         InspectedHost seen = reading.orElseThrow();
         List<Finding> findings = new ArrayList<>();

@@ -1,5 +1,7 @@
 package io.quiesce.steps.hosts;
 
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.Reading;
 import io.quiesce.plan.FindingCode;
 import io.quiesce.plan.FindingTemplate;
 import java.util.List;
@@ -7,6 +9,8 @@ import java.util.List;
 /** The findings of the host check that every stack shares. */
 public enum HostCode implements FindingCode {
     NO_ANSWER("The node does not answer: {reason}.", "reason"),
+    NO_LOGIN("Quiesce cannot log in: {reason}.", "reason"),
+    NOT_TRUSTED("Quiesce does not trust the host: {reason}.", "reason"),
     NO_REBOOT_COMMAND(
             "The run was started with {variable}, but the inventory has no reboot.{key} for this node.",
             "key",
@@ -48,5 +52,17 @@ public enum HostCode implements FindingCode {
     @Override
     public FindingTemplate template() {
         return template;
+    }
+
+    /** Returns the finding for a node that could not be read. One that refuses a login or shows a key does answer. */
+    static HostCode of(Reading.NotRead<?> unread) {
+        if (!(unread.result() instanceof NotStarted notStarted)) {
+            return NO_ANSWER;
+        }
+        return switch (notStarted.reason()) {
+            case LOGIN_REFUSED -> NO_LOGIN;
+            case HOST_KEY_UNKNOWN, HOST_KEY_CHANGED -> NOT_TRUSTED;
+            default -> NO_ANSWER;
+        };
     }
 }

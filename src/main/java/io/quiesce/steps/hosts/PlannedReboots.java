@@ -90,7 +90,7 @@ final class PlannedReboots {
 
     private Optional<Finding> keep(String runId, String node, Reading<Boot> reading) {
         if (reading instanceof Reading.NotRead<Boot> silent) {
-            return Optional.of(Finding.blocks(node, HostCode.NO_ANSWER, silent.why()));
+            return Optional.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
         }
         Boot boot = reading.orElseThrow();
         reboots.keepFirst(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));

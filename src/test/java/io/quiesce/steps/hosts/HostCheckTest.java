@@ -115,6 +115,20 @@ class HostCheckTest {
                 .containsExactly(FindingSeverity.INFORMS);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "UNREACHABLE, NO_ANSWER",
+        "LOGIN_REFUSED, NO_LOGIN",
+        "HOST_KEY_UNKNOWN, NOT_TRUSTED",
+        "HOST_KEY_CHANGED, NOT_TRUSTED"
+    })
+    void aNodeThatAnswersIsNotCalledSilent(Reason reason, HostCode code) {
+        Reading<InspectedHost> unread = new Reading.NotRead<>("why", new NotStarted(reason, "why"));
+
+        assertThat(HostCheck.findingsOf("n1", unread, false, NOTHING))
+                .containsExactly(Finding.blocks("n1", code, "why"));
+    }
+
     @Test
     void aWrongClockNeedsConsentAndAProgramThatSeemsToBeMissingNone() {
         assertThat(HostCheck.findingsOf("n1", read(Duration.ofSeconds(5)), false, NOTHING))
