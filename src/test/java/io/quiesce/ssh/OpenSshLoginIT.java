@@ -187,7 +187,8 @@ class OpenSshLoginIT extends InventoryFolder {
 
         server.authorize("dash", publicHalf(held.get(5)));
         assertThat(run(agent + "IdentityFile none")).isEqualTo(LOGGED_IN);
-        assertRefused(run(agent + "IdentityFile k3.pub\nIdentitiesOnly yes"), Reason.LOGIN_REFUSED, "k3.pub was refused");
+        assertRefused(
+                run(agent + "IdentityFile k3.pub\nIdentitiesOnly yes"), Reason.LOGIN_REFUSED, "k3.pub was refused");
 
         server.authorize("dash", publicHalf(held.get(7)));
         assertRefused(run(agent + "IdentityFile none"), Reason.LOGIN_REFUSED, "MaxAuthTries left 2 more untried");
@@ -321,7 +322,8 @@ class OpenSshLoginIT extends InventoryFolder {
     void aScanStopsAtTheFirstUnknownHostAndLogsInOnlyAtKnownJumpHosts() throws Exception {
         Inventory inventory = inventory(chain(), "");
         Files.delete(knownHosts);
-        String listed = tools.run("ssh-keygen", "-l", "-f", publicHalf(more.resolve("ed25519")).toString());
+        String listed = tools.run(
+                "ssh-keygen", "-l", "-f", publicHalf(more.resolve("ed25519")).toString());
         List<String> names = new ArrayList<>();
 
         try (SshCommandRunner runner = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {

@@ -76,7 +76,9 @@ final class ConfigFiles {
                     ? home.resolve(pattern.substring(2))
                     : home.resolve(".ssh").resolve(pattern);
             for (Path file : matches(path.toAbsolutePath(), line)) {
-                if (depth > MAX_DEPTH || ++files > MAX_FILES) {
+                // one loop ends all further includes, or it would branch at every level
+                files = depth > MAX_DEPTH ? MAX_FILES + 1 : files + 1;
+                if (files > MAX_FILES) {
                     faults.value(line, "at most %d levels of Include and %d files".formatted(MAX_DEPTH, MAX_FILES));
                     return;
                 }

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Offers one key with one signature algorithm (RFC 4252, section 7).
  *
- * <p>The methods of sshj spend three attempts on each RSA key, and sign for an RSA certificate only with SHA-1, which
- * current servers refuse.
+ * <p>The methods of sshj choose the algorithms themselves, and a server counts each of their attempts.
  */
 final class KeyLogin extends AbstractAuthMethod {
 

@@ -50,7 +50,8 @@ public final class KeyOffers {
      */
     public void logIn(SSHClient client, String user, Predicate<String> isAllowed) throws IOException {
         Set<KeyFault> found = new LinkedHashSet<>(faults);
-        List<KeyAttempt> attempts = attempts(isAllowed);
+        List<KeyAttempt> attempts =
+                attempts(String.valueOf(client.getTransport().getServerVersion()), isAllowed);
         for (KeyAttempt attempt : attempts) {
             KeyLogin method = new KeyLogin(attempt.offer(), attempt.signature());
             KeyFault refusal = new KeyFault(Cause.REFUSED, attempt.offer().subject(), "was refused");
@@ -82,11 +83,11 @@ public final class KeyOffers {
     }
 
     /** Each attempt counts at the server, so every key gets its turn before an RSA key tries an older signature. */
-    private List<KeyAttempt> attempts(Predicate<String> isAllowed) {
+    private List<KeyAttempt> attempts(String serverVersion, Predicate<String> isAllowed) {
         List<KeyAttempt> attempts = new ArrayList<>();
         for (int round = 0; round < MAX_SIGNATURES; round++) {
             for (KeyOffer offer : offers) {
-                List<String> signatures = offer.key().signatures().stream()
+                List<String> signatures = offer.key().signaturesFor(serverVersion).stream()
                         .filter(signature -> isAllowed.test(offer.key().algorithm(signature)))
                         .toList();
                 if (round < signatures.size()) {

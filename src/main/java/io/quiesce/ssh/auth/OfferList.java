@@ -60,7 +60,8 @@ final class OfferList {
 
     /** A file that cannot be used itself may still name a key in the agent. */
     void addFromAgent(Path file, KeyFault fault) {
-        Optional<KeyOffer> held = KeyFile.publicHalf(file).map(half -> inAgent.get(half.fingerprint()));
+        Optional<KeyOffer> held =
+                KeyFile.publicHalf(file).flatMap(half -> Optional.ofNullable(inAgent.get(half.fingerprint())));
         if (held.isEmpty()) {
             faults.add(fault);
             return;

@@ -6,6 +6,7 @@ import java.security.PublicKey;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import net.schmizz.sshj.common.Buffer;
 import net.schmizz.sshj.common.KeyType;
 
@@ -13,6 +14,9 @@ import net.schmizz.sshj.common.KeyType;
 final class PublicHalf {
 
     static final String CERTIFICATE = "-cert-v01@openssh.com";
+
+    private static final Pattern BEFORE_SHA2 = Pattern.compile("OpenSSH_([1-6]\\.|7\\.[01])");
+    private static final Pattern BEFORE_SHA2_CERTIFICATES = Pattern.compile("OpenSSH_([1-6]\\.|7\\.[0-7])");
 
     private final PublicKey key;
     private final byte[] blob;
@@ -46,7 +50,7 @@ final class PublicHalf {
         }
     }
 
-    /** The signature algorithms for a type of plain key, the best first. Servers before 2016 know only the last. */
+    /** The signature algorithms for a type of plain key, the best first. */
     static List<String> signatures(String type) {
         return type.equals("ssh-rsa") ? List.of("rsa-sha2-512", "rsa-sha2-256", type) : List.of(type);
     }
@@ -71,6 +75,13 @@ final class PublicHalf {
 
     List<String> signatures() {
         return signatures(KeyType.fromKey(plain().key).toString());
+    }
+
+    /** Leaves out those that a server is too old to know: SHA-2 came with OpenSSH 7.2, and for certificates with 7.8. */
+    List<String> signaturesFor(String serverVersion) {
+        List<String> all = signatures();
+        Pattern tooOld = key instanceof Certificate<?> ? BEFORE_SHA2_CERTIFICATES : BEFORE_SHA2;
+        return tooOld.matcher(serverVersion).lookingAt() ? all.subList(all.size() - 1, all.size()) : all;
     }
 
     /** The name under which this key is offered with a signature algorithm. */

@@ -181,8 +181,8 @@ class SshConfigTest extends InventoryFolder {
     void refusesByNameAndLineOnceForAllNodes(String line, String named) throws IOException {
         Files.writeString(folder.resolve("config"), "Host *\n" + line + "\n");
 
-        FaultInInventory fault = onlyFault(
-                inventory("{ config: config }", "address: a") + "        - { name: m, address: b }\n");
+        FaultInInventory fault =
+                onlyFault(inventory("{ config: config }", "address: a") + "        - { name: m, address: b }\n");
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.config");
         assertThat(fault.value()).isEqualTo("'%s' in line 2 of %s".formatted(named, folder.resolve("config")));
@@ -201,7 +201,11 @@ class SshConfigTest extends InventoryFolder {
     void findsFilesFromTheHomeAndFromTheFolderOfTheConfiguration() throws IOException {
         Files.writeString(home.resolve(".ssh/more"), "IdentityFile ~/%n\nIdentityFile %d/%u%%\nIdentityFile keys/%h");
 
-        assertThat(node("Include more\nHostName real", "n").ssh().options().keys().identities())
+        assertThat(node("Include more\nHostName real", "n")
+                        .ssh()
+                        .options()
+                        .keys()
+                        .identities())
                 .containsExactly(
                         home.resolve("n"),
                         home.resolve(System.getProperty("user.name") + "%"),
@@ -230,7 +234,8 @@ class SshConfigTest extends InventoryFolder {
                         tuple("bob", "two.example.org", 2022, List.of(Path.of("/keys/two"))),
                         tuple("ann", "one.example.org", 22, List.of(Path.of("/keys/one"))),
                         tuple("ann", "zero", 22, List.of(home.resolve(".ssh/id_ed25519"))));
-        assertThat(chain(node)).allMatch(jump -> jump.options().orElseThrow().hostKeyAlias().isEmpty());
+        assertThat(chain(node))
+                .allMatch(jump -> jump.options().orElseThrow().hostKeyAlias().isEmpty());
     }
 
     @Test
@@ -294,7 +299,9 @@ class SshConfigTest extends InventoryFolder {
         assertThat(chain(node))
                 .extracting(JumpHost::user, JumpHost::port, SshConfigTest::identities)
                 .containsExactly(
-                        tuple("carl", 22, keys), tuple("bob", 22, keys), tuple("ann", 2022, List.of(folder.resolve("g"))));
+                        tuple("carl", 22, keys),
+                        tuple("bob", 22, keys),
+                        tuple("ann", 2022, List.of(folder.resolve("g"))));
         assertThat(chain(node).get(2).options().orElseThrow().keys().agent()).isEmpty();
     }
 
@@ -302,7 +309,8 @@ class SshConfigTest extends InventoryFolder {
     void refusesMoreThanEightJumpHosts() {
         String nine = "u@gate,".repeat(8) + "u@gate";
 
-        assertThat(onlyFault(inventory("{ jump: '" + nine + "' }", "address: n")).value())
+        assertThat(onlyFault(inventory("{ jump: '" + nine + "' }", "address: n"))
+                        .value())
                 .isEqualTo("9 jump hosts");
     }
 

@@ -2,6 +2,7 @@ package io.quiesce.ssh.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.inventory.SshOptions;
 import io.quiesce.ssh.OpenSshTools;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import net.schmizz.sshj.common.Buffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +52,9 @@ class HostKeyCheckTest {
 
         assertThat(check.verify("m1", 22, new Buffer.PlainBuffer(certificate).readPublicKey()))
                 .isFalse();
-        assertThat(check.refusal().reason()).isEqualTo(Reason.HOST_KEY_UNKNOWN);
-        assertThat(check.refusal().why()).contains(flaw);
+        NotStarted refusal = Objects.requireNonNull(check.refusal());
+        assertThat(refusal.reason()).isEqualTo(Reason.HOST_KEY_UNKNOWN);
+        assertThat(refusal.why()).contains(flaw);
     }
 
     private byte[] certificate(String options) throws Exception {

@@ -145,6 +145,19 @@ class KeyringTest {
                 .containsExactly(tuple(Cause.NO_AGENT, true));
     }
 
+    @Test
+    void anOldServerIsOfferedOnlyTheSignatureThatItKnows() throws Exception {
+        Path file = tools.key("key", "-t", "rsa", "-b", "1024");
+        PublicHalf certificate = PublicHalf.parse(Files.readString(tools.certify(file, tools.key("authority"))))
+                .orElseThrow();
+
+        assertThat(certificate.plain().signaturesFor("OpenSSH_6.6.1p1 Ubuntu-2"))
+                .containsExactly("ssh-rsa");
+        assertThat(certificate.plain().signaturesFor("OpenSSH_7.4")).startsWith("rsa-sha2-512");
+        assertThat(certificate.signaturesFor("OpenSSH_7.4")).containsExactly("ssh-rsa");
+        assertThat(certificate.signaturesFor("OpenSSH_10.0p2")).startsWith("rsa-sha2-512");
+    }
+
     private void assertUnreadable(Path file, String detail) {
         assertOnlyFault(faults(file, Optional.empty()), Cause.UNREADABLE, detail);
     }
