@@ -39,6 +39,9 @@ quiesce:
       # Values for commands, in applications and in your own runbooks. Write {{name}} outside quotes.
       facts:
         units: [shop-web, shop-worker]
+      # A command that uses $QUIESCE_SECRET_SHOP_DB gets this value. Instead of command, write file or env.
+      # secrets:
+      #   shop_db: { command: vault kv get -field=password secret/shop }
       nodes:
         - { name: ce-1, address: 10.0.5.1, roles: [mon, osd] }
         - { name: ce-2, address: 10.0.5.2, roles: [mon, osd] }

@@ -50,7 +50,8 @@ public final class SecretFetcher {
         this(environment, TIMEOUT, System::nanoTime);
     }
 
-    SecretFetcher(Map<String, String> environment, Duration timeout, LongSupplier nanoTime) {
+    /** @param timeout how long a command may take */
+    public SecretFetcher(Map<String, String> environment, Duration timeout, LongSupplier nanoTime) {
         this.environment = Map.copyOf(environment);
         this.timeout = timeout;
         this.nanoTime = nanoTime;

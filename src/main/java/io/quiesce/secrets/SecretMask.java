@@ -133,9 +133,14 @@ public final class SecretMask {
         StringBuilder masked = new StringBuilder();
         int end = 0;
         for (int from = hidden.nextSetBit(0); from >= 0; from = hidden.nextSetBit(end)) {
-            masked.append(text, end, from);
+            // a backslash that began an escape would break the JSON around it
+            int begin = from;
+            while (begin > end && text.charAt(begin - 1) == '\\') {
+                begin--;
+            }
+            masked.append(text, end, begin);
             end = hidden.nextClearBit(from);
-            masked.append(text.substring(from, end).replaceAll("[^\r\n]+", CommandSecrets.MASKED));
+            masked.append(text.substring(begin, end).replaceAll("[^\r\n]+", CommandSecrets.MASKED));
         }
         return masked.append(text, end, text.length()).toString();
     }

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -91,6 +93,39 @@ public abstract class RealNodeContract extends CommandRunnerContract {
         runner().stop(node(), change.id());
 
         assertThat(kept()).noneMatch(name -> name.startsWith(change.id()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ", "ACT"})
+    final void aSecretReachesACommandInNoArgumentAndNoFile(Command.Kind kind) {
+        String odd = "zq" + "wire it's \\n \"$(echo ü)\" `x` %s!\r\n\n second";
+        CommandSecrets secrets = new CommandSecrets(Map.of("ODD", odd), Set.of("ab"), Set.of("ab"), Optional.empty());
+        String look = "printf '%s|' \"$QUIESCE_SECRET_ODD\"; cat;"
+                + " { ps axww -o command=; cat .quiesce/\"$QUIESCE_COMMAND\"*/in; } 2>/dev/null | grep -c 'z[q]wire'";
+        Command line = new Command(newId(), look, "input|", kind, PATIENT);
+        Command script = new Command(newId(), "scripts/a/go.sh", "", kind, PATIENT).withScript(script(look, "", ""));
+
+        assertThat(runner().run(node(), line.withSecrets(secrets)))
+                .isEqualTo(new Exited(1, Output.of(odd + "|input|0\n"), Output.EMPTY));
+        assertThat(runner().run(node(), script.withSecrets(secrets)))
+                .isEqualTo(new Exited(1, Output.of(odd + "|0\n"), Output.EMPTY));
+    }
+
+    @Test
+    final void withoutItsSecretAChangeIsFollowedButNotStartedAndItsOutputIsWithheld() {
+        Command change = Command.act(newId(), "echo $QUIESCE_SECRET_A; exit 4", PATIENT);
+        Command without = change.withSecrets(new CommandSecrets(Map.of(), Set.of(), Set.of("cd"), Optional.of("off")));
+        assertThat(runner().run(node(), without))
+                .isEqualTo(new CommandResult.NotStarted(CommandResult.Reason.NO_SECRET, "off"));
+
+        Set<String> tags = Set.of("ab", "cd");
+        Command with = change.withSecrets(new CommandSecrets(Map.of("A", "zq-a"), tags, tags, Optional.empty()));
+        assertThat(runner().run(node(), with)).isEqualTo(new Exited(4, Output.of("zq-a\n"), Output.EMPTY));
+
+        assertThat(runner().run(node(), without)).isInstanceOfSatisfying(Exited.class, exited -> {
+            assertThat(exited.code()).isEqualTo(4);
+            assertThat(exited.out().text()).startsWith("[masked]").doesNotContain("zq-a");
+        });
     }
 
     private static ScriptCall script(String text, String library, String fact) {

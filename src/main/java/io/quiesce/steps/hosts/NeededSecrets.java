@@ -60,7 +60,7 @@ final class NeededSecrets {
             fetcher.whole(source);
             return fetcher.outage(source)
                     .map(why -> Finding.needsConsent(cluster.name(), HostCode.SECRET_FROM_MEMORY, name, steps, why)
-                            .ofKind("secret"))
+                            .ofKind("secret-" + name))
                     .orElseGet(() -> Finding.informs(cluster.name(), HostCode.SECRET_USED, name, steps));
         } catch (SecretUnavailable e) {
             return Finding.blocks(cluster.name(), HostCode.SECRET_UNAVAILABLE, name, steps, e.why());

@@ -16,12 +16,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 
 /** A server that takes JSON at any path and remembers it. Below {@code /silent} it never answers. */
-final class WebhookReceiver {
+public final class WebhookReceiver {
 
     private final Map<String, List<JsonNode>> bodies = new ConcurrentHashMap<>();
     private final HttpServer server;
 
-    WebhookReceiver() {
+    public WebhookReceiver() {
         try {
             server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -32,11 +32,11 @@ final class WebhookReceiver {
         server.start();
     }
 
-    String address(String path) {
+    public String address(String path) {
         return "http://127.0.0.1:%d%s".formatted(server.getAddress().getPort(), path);
     }
 
-    List<JsonNode> at(String path) {
+    public List<JsonNode> at(String path) {
         return bodies.computeIfAbsent(path, key -> new CopyOnWriteArrayList<>());
     }
 

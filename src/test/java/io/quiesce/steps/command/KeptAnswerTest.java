@@ -29,6 +29,14 @@ class KeptAnswerTest {
     }
 
     @Test
+    void aMaskedAnswerIsNotPassedOnToALaterCommand() {
+        String answer = "{\"user\": \"olga\", \"password\": \"[masked]\"}";
+
+        assertThatThrownBy(() -> kept("/password", answer)).hasMessageContaining("masked");
+        assertThat(kept("/user", answer)).containsExactly("olga");
+    }
+
+    @Test
     void anAnswerThatIsNotUtf8IsRefusedInsteadOfAltered() {
         String latin1 = new String("Köln".getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
 
