@@ -20,6 +20,8 @@ final class HostVariables {
     private static final Pattern SECRET =
             Pattern.compile("(?i)pass|pwd|(^|_)pw($|_)|secret|token|credential|vault|key(?!_?(file|path))");
 
+    private static final Pattern URL_WITH_PASSWORD = Pattern.compile("://[^/\\s:@]*+:[^/\\s@]++@");
+
     /** Marks a text that Ansible never treats as a template. */
     private static final String UNSAFE = "__ansible_unsafe";
 
@@ -80,7 +82,9 @@ final class HostVariables {
     }
 
     boolean isSecret(String name) {
-        return SECRET.matcher(name).find() || values.path(name).has("__ansible_vault");
+        return SECRET.matcher(name).find()
+                || values.path(name).has("__ansible_vault")
+                || URL_WITH_PASSWORD.matcher(literal(values.path(name))).find();
     }
 
     /** @param references how many more may be followed */

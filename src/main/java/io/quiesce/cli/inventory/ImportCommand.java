@@ -87,6 +87,10 @@ final class ImportCommand implements Callable<Integer> {
                 .forEach(omission ->
                         console.line(isMissingHost(omission) ? Text.bad(omission.sentence()) : omission.sentence()));
         report.faults().forEach(fault -> console.line(Text.bad("Correct " + fault)));
+        if (imported.nodes().stream().noneMatch(node -> node.ssh().containsKey("config"))) {
+            console.line(
+                    Text.faint("Settings in ansible.cfg and ~/.ssh/config are not in the input; see --ssh-config."));
+        }
         console.document(report);
         boolean whole =
                 report.faults().isEmpty() && report.omissions().stream().noneMatch(ImportCommand::isMissingHost);

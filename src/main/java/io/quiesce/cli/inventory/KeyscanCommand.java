@@ -102,16 +102,21 @@ final class KeyscanCommand implements Callable<Integer> {
                     .toList();
             List<HostKeyScan.Unknown> added = offer(fresh);
             fresh.forEach(key -> keys.add(shown(key, added.contains(key))));
-            List<List<Object>> trusted =
-                    added.stream().map(KeyscanCommand::place).toList();
             scans.forEach((target, found) -> {
-                if (unknown(found).stream().noneMatch(key -> key.isJumpHost() && trusted.contains(place(key)))) {
+                if (unknown(found).stream().noneMatch(key -> needsAnotherScan(key, added))) {
                     open.remove(target);
                     failures.addAll(failures(target, found));
                 }
             });
         }
         return new Report(keys, failures);
+    }
+
+    /** A new jump host opens the way. And if its name went to another machine's key, a host now counts as changed. */
+    private static boolean needsAnotherScan(HostKeyScan.Unknown key, List<HostKeyScan.Unknown> added) {
+        return added.stream()
+                .filter(other -> place(other).equals(place(key)))
+                .anyMatch(other -> key.isJumpHost() || !other.line().equals(key.line()));
     }
 
     /** Scans the node, and the host on which its ipmitool runs. */

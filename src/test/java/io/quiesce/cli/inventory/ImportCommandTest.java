@@ -138,6 +138,14 @@ class ImportCommandTest {
     }
 
     @Test
+    void copiesNoUrlWithAPassword() {
+        Session session = piped(Map.of("db", "postgres://app:planted@db/app"), "--fact=db");
+
+        assertThat(session.out()).contains("db is encrypted or may hold a secret");
+        assertThat(output).content().doesNotContain("planted");
+    }
+
+    @Test
     void textStaysText() {
         String odd = "a\"\\\n  b: #'{ü}\u0085";
 

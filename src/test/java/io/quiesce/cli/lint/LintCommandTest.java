@@ -44,7 +44,7 @@ class LintCommandTest {
         edit(
                 copy("hosts-shutdown", "hosts-b", "processes/b.bpmn"),
                 " default=\"Flow_PlanApproved_PlanWasRejected\"",
-                "");
+                " default=\"Flow_PlanApproved_RenewOldPlan\"");
         edit(
                 copy("hosts-shutdown", "hosts-c", "c.bpmn"),
                 "name=\"result\" value=\"good\"",
