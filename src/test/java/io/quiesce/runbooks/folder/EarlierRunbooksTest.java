@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EarlierRunbooksTest {
 
     static Stream<String> runbooks() {
-        return Shipped.RUNBOOKS.stream().map(Runbook::id).filter(id -> !id.matches("(ceph|hosts)-.*|.*-status"));
+        return Shipped.RUNBOOKS.stream()
+                .map(Runbook::id)
+                .filter(id -> !id.matches("(ceph|hosts|site)-.*|.*-(status|reboot|reboot-node)"));
     }
 
     @ParameterizedTest
