@@ -9,6 +9,7 @@ import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.WebDriverWait;
@@ -47,6 +48,10 @@ final class Tasklist {
 
     void logIn(String person, String password) {
         driver.get(url);
+        // Tasklist's script leads to the login page, and Chromium fails a command that this interrupts
+        new WebDriverWait(driver, PATIENCE)
+                .ignoring(WebDriverException.class)
+                .until(page -> page.findElement(By.id("user")));
         type(By.id("user"), person);
         type(By.id("password"), password);
         click(text("button", "Log in"));
