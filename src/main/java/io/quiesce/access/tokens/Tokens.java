@@ -26,7 +26,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
 /** Issues, checks and revokes tokens. Thread-safe. */
-@Component
+@Component("apiTokens")
 public final class Tokens {
 
     static final int MAX_NAME = 64;
