@@ -59,6 +59,7 @@ final class Launch {
     private static List<String> classPath() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.endsWith("test-classes") && !entry.endsWith("test-classes" + File.separator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
                 .collect(Collectors.toList());
     }
 
