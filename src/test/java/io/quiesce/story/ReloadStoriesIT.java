@@ -75,7 +75,7 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
         save(cluster("hosts", "hosts", "db-1:10101", "db-3:10104"), WEB);
 
         assertThat(page("/")).contains("The change of hosts waits");
-        assertThat(page("/start/hosts-shutdown")).contains("value=\"web\"");
+        assertThat(page("/start/hosts-reboot-host?cluster=web")).contains("value=\"web-1\"");
         run.approve().endsAt(DONE);
         assertThat(hosts.changes("reboot")).containsExactly("db-1", "db-2");
         assertThat(children(run, false).get(0).definitionId())
@@ -146,7 +146,8 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
 
     @Test
     void aNewStackGetsItsRunbooksOrIsNamed() {
-        save(HOSTS, cluster("store", "ceph", "ce-1:10105"), cluster("web", "linux", "web-1:10103"));
+        String ceph = cluster("store", "ceph", "ce-1:10105") + "          roles: [mon, osd, client]\n";
+        save(HOSTS, ceph, cluster("web", "linux", "web-1:10103"));
 
         assertThat(page("/"))
                 .contains("/start/ceph-shutdown?cluster=store")
