@@ -109,9 +109,12 @@ final class RunLog {
                 .forEach(turn -> console.line(
                         turn.name(), " ", Words.state(turn.state().equals("waiting") ? "not_reached" : turn.state())));
         console.line(Words.of(detail.run().status()), ": ", Text.bold(detail.headline()));
-        Stream.of(detail.sentence(), detail.advice())
-                .filter(text -> !text.isEmpty() && !text.equals(detail.headline()))
-                .forEach(console::line);
+        if (!detail.sentence().equals(detail.headline())) {
+            console.line(detail.sentence());
+        }
+        if (!detail.advice().isEmpty()) {
+            console.line("What to do now: ", detail.advice());
+        }
         detail.warnings().forEach(warning -> console.line(Text.warning(warning)));
         if (detail.kept() != null) {
             console.line(Text.warning("The cluster stays locked. " + detail.kept()));
