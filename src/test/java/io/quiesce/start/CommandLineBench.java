@@ -20,20 +20,20 @@ class CommandLineBench {
 
     @ParameterizedTest
     @CsvSource({
-        "2, --version",
-        "2, --help",
-        "2, check --inventory inventory/sample.yml",
-        "2, inventory import src/test/resources/ansible/list.json --force --output OUTPUT",
-        "5, lint ."
+        "2, 0, --version",
+        "2, 0, --help",
+        "2, 0, check --inventory inventory/sample.yml",
+        "2, 1, inventory import src/test/resources/ansible/list.json --force --output OUTPUT",
+        "5, 0, lint ."
     })
-    void answersInTime(int seconds, String line) throws Exception {
+    void answersInTime(int seconds, int exitCode, String line) throws Exception {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         String[] args = line.replace("OUTPUT", folder.resolve("inventory.yml").toString())
                 .split(" ");
         List<Duration> times = new ArrayList<>();
         while (times.size() < 3) {
             PackagedJar.Call call = PackagedJar.call(Path.of("."), args);
-            assertThat(call.exitCode()).as(call.output()).isZero();
+            assertThat(call.exitCode()).as(call.output()).isEqualTo(exitCode);
             times.add(call.took());
         }
         Duration median = times.stream().sorted().toList().get(1);

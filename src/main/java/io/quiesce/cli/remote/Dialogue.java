@@ -43,7 +43,8 @@ final class Dialogue {
             }
         }
         console.line();
-        String title = plan != null && question.title().endsWith(plan.title()) ? "Approve this plan?" : question.title();
+        String title =
+                plan != null && question.title().endsWith(plan.title()) ? "Approve this plan?" : question.title();
         console.line(Text.bold(title + (question.node().isEmpty() ? "" : " (" + question.node() + ")")));
         question.parts().forEach(part -> print(console, part));
         int width = question.choices().stream()
