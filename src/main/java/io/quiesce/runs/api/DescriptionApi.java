@@ -15,6 +15,6 @@ final class DescriptionApi {
     @Hidden
     @GetMapping(path = Routes.DESCRIPTION, produces = MediaType.APPLICATION_JSON_VALUE)
     Resource description() {
-        return new ClassPathResource("openapi.json");
+        return new ClassPathResource("io/quiesce/api/openapi.json");
     }
 }

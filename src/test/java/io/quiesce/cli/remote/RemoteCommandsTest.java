@@ -58,7 +58,8 @@ class RemoteCommandsTest {
     @AfterEach
     void onlyDescribedRoutesWereUsed() throws IOException {
         server.close();
-        JsonNode paths = Json.readTree("the description", Files.readString(Path.of("src/main/resources/openapi.json")))
+        JsonNode paths = Json.readTree(
+                        "the description", Files.readString(Path.of("src/main/resources/io/quiesce/api/openapi.json")))
                 .path("paths");
         assertThat(server.requests).allSatisfy(request -> assertThat(paths.properties())
                 .as("%s %s", request.method(), request.path())

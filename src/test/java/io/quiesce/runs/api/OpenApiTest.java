@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
 @Tag("slow")
 class OpenApiTest {
 
-    private static final Path FILE = Path.of("src/main/resources/openapi.json");
+    private static final Path FILE = Path.of("src/main/resources/io/quiesce/api/openapi.json");
 
     @Test
     void theFileIsWhatTheControllersSay() throws IOException {
