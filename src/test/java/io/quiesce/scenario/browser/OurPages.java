@@ -149,7 +149,7 @@ public record OurPages(RealBrowser browser) {
     }
 
     private WebDriverWait patience() {
-        WebDriverWait wait = new WebDriverWait(browser.driver(), PATIENCE, Duration.ofMillis(200));
+        WebDriverWait wait = new WaitAcrossPages(browser.driver(), PATIENCE);
         wait.ignoreAll(List.of(NoSuchElementException.class, StaleElementReferenceException.class));
         return wait;
     }

@@ -9,7 +9,6 @@ import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.ElementNotInteractableException;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.StaleElementReferenceException;
-import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.WebDriverWait;
@@ -38,7 +37,7 @@ final class Tasklist {
     Tasklist(RemoteWebDriver driver, int port) {
         this.driver = driver;
         this.url = "http://127.0.0.1:" + port + "/camunda/app/tasklist/";
-        this.wait = new WebDriverWait(driver, PATIENCE, Duration.ofMillis(200));
+        this.wait = new WaitAcrossPages(driver, PATIENCE);
         wait.ignoreAll(List.of(
                 NoSuchElementException.class,
                 StaleElementReferenceException.class,
@@ -48,10 +47,6 @@ final class Tasklist {
 
     void logIn(String person, String password) {
         driver.get(url);
-        // Tasklist's script leads to the login page, and Chromium fails a command that this interrupts
-        new WebDriverWait(driver, PATIENCE)
-                .ignoring(WebDriverException.class)
-                .until(page -> page.findElement(By.id("user")));
         type(By.id("user"), person);
         type(By.id("password"), password);
         click(text("button", "Log in"));
