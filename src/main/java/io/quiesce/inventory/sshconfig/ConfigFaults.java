@@ -19,6 +19,10 @@ record ConfigFaults(BiConsumer<String, String> receiver) {
         at(line.file(), line.number(), line.keyword() + " " + String.join(" ", line.arguments()), expected);
     }
 
+    void file(Path file, String expected) {
+        receiver.accept("'" + file + "'", expected);
+    }
+
     void at(Path file, int number, String what, String expected) {
         String printable = what.replaceAll("\\p{Cntrl}", "?").replaceFirst("(?<=^.{80}).+", "…");
         receiver.accept("'%s' in line %d of %s".formatted(printable, number, file), expected);

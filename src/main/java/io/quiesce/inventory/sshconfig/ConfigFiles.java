@@ -24,6 +24,7 @@ final class ConfigFiles {
     record ConfigSection(List<ConfigLine> conditions, List<ConfigLine> settings) {}
 
     private static final Pattern LINE = Pattern.compile("([^\\s=]*)\\s*=?(.*)", Pattern.DOTALL);
+    private static final Pattern PRIVATE_KEY = Pattern.compile("(?m)^(-----BEGIN .*PRIVATE KEY|PuTTY-User-Key-File)");
     private static final int MAX_BYTES = 4 << 20;
     private static final int MAX_DEPTH = 16;
     private static final int MAX_FILES = 10_000;
@@ -122,7 +123,13 @@ final class ConfigFiles {
     }
 
     private List<ConfigLine> lines(Path file) {
-        List<String> texts = text(file).lines().map(String::strip).toList();
+        String whole = text(file);
+        if (PRIVATE_KEY.matcher(whole).find()) {
+            // the faults of its lines would quote the key
+            faults.file(file, "an ssh_config, not a private key");
+            return List.of();
+        }
+        List<String> texts = whole.lines().map(String::strip).toList();
         List<ConfigLine> lines = new ArrayList<>();
         for (int number = 1; number <= texts.size(); number++) {
             String text = texts.get(number - 1);
@@ -149,7 +156,7 @@ final class ConfigFiles {
                 if (bytes.length <= MAX_BYTES && text.indexOf('\0') < 0) {
                     return text;
                 }
-                faults.receiver().accept("'" + file + "'", "UTF-8 text of at most %d MiB".formatted(MAX_BYTES >> 20));
+                faults.file(file, "UTF-8 text of at most %d MiB".formatted(MAX_BYTES >> 20));
                 return "";
             } catch (IOException unreadable) {
                 return unreadable(file);
@@ -159,7 +166,7 @@ final class ConfigFiles {
     }
 
     private String unreadable(Path file) {
-        faults.receiver().accept("'" + file + "'", "a file that the user who runs Quiesce can read");
+        faults.file(file, "a file that the user who runs Quiesce can read");
         return "";
     }
 }

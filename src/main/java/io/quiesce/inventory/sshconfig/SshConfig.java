@@ -4,18 +4,15 @@ import io.quiesce.basics.Wildcards;
 import io.quiesce.inventory.sshconfig.ConfigFiles.ConfigSection;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** A parsed ssh_config. A keyword is refused only if it applies to a host that is looked up. */
 public final class SshConfig {
 
-    private static final Set<String> WITHOUT_ARGUMENT = Set.of("all", "canonical", "final");
     private static final String CRITERIA = "Match with all, host, originalhost, user or localuser";
 
     private final List<ConfigSection> sections;
@@ -32,6 +29,21 @@ public final class SshConfig {
         this.local = local;
         this.faults = new ConfigFaults(faults);
         this.sections = ConfigFiles.parse(file, local.home(), this.faults);
+        refuseMatchFinal();
+    }
+
+    /** Wherever it stands, it makes ssh read the file a second time for every host, under its HostName. */
+    private void refuseMatchFinal() {
+        sections.stream()
+                .flatMap(section -> section.conditions().stream())
+                .filter(line -> line.key().equals("match"))
+                .filter(line -> MatchCriterion.of(line).stream()
+                        .anyMatch(criterion -> criterion.name().equals("final")))
+                .forEach(line -> refuse(line, "final"));
+    }
+
+    private void refuse(ConfigLine line, String criterion) {
+        faults.at(line.file(), line.number(), "Match " + criterion, CRITERIA);
     }
 
     /**
@@ -69,10 +81,9 @@ public final class SshConfig {
     /** An unsupported criterion is a fault, unless another one already rules the host out. */
     private boolean matches(ConfigLine line, String alias, HostConfig host) {
         Optional<String> unsupported = Optional.empty();
-        for (Iterator<String> words = line.arguments().iterator(); words.hasNext(); ) {
-            String word = words.next().toLowerCase(Locale.ROOT);
-            String criterion = word.replaceFirst("^!", "");
-            String patterns = WITHOUT_ARGUMENT.contains(criterion) || !words.hasNext() ? "" : words.next();
+        for (MatchCriterion each : MatchCriterion.of(line)) {
+            String criterion = each.name();
+            String patterns = each.patterns();
             List<String> names = List.of(patterns.split(","));
             List<String> hosts = List.of(patterns.toLowerCase(Locale.ROOT).split(","));
             Optional<Boolean> holds =
@@ -87,11 +98,11 @@ public final class SshConfig {
                     };
             if (holds.isEmpty()) {
                 unsupported = unsupported.or(() -> Optional.of(criterion));
-            } else if (holds.get() == word.startsWith("!")) {
+            } else if (holds.get() == each.isNegated()) {
                 return false;
             }
         }
-        unsupported.ifPresent(criterion -> faults.at(line.file(), line.number(), "Match " + criterion, CRITERIA));
+        unsupported.ifPresent(criterion -> refuse(line, criterion));
         return unsupported.isEmpty();
     }
 }

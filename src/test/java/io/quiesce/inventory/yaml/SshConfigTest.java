@@ -57,6 +57,12 @@ class SshConfigTest extends InventoryFolder {
             Match user deploy,dba host db2
               Port 2206
               ProxyJump ops@gate:2022
+            Match originalhost = web10
+              Port 2207
+            Match host=upper,a user= late,nobody
+              Port 2208
+            Match originalhost=inner
+              Port 2209
             Match localuser nobody-at-all
               ProxyCommand false
             Host inner
@@ -164,7 +170,9 @@ class SshConfigTest extends InventoryFolder {
                     PreferredAuthentications password | PreferredAuthentications
                     Hostnme x | Hostnme
                     Match exec "vpn --password secret" | Match exec
+                    Match exec="vpn --password secret" | Match exec
                     Match final all | Match final
+                    Match host elsewhere final | Match final
                     Port ssh | Port ssh
                     Port | Port
                     User "open | User
@@ -195,6 +203,16 @@ class SshConfigTest extends InventoryFolder {
 
         Files.writeString(folder.resolve("config"), "Include %1$s %1$s%n".formatted(folder.resolve("config")));
         assertThat(onlyFault(inventory).expected()).contains("16 levels");
+    }
+
+    @Test
+    void quotesNothingOfAPrivateKeyThatIsIncluded() throws Exception {
+        Path key = new OpenSshTools(home.resolve(".ssh")).key("config-key");
+        Files.writeString(folder.resolve("config"), "Include config*\n");
+        Files.delete(OpenSshTools.publicHalf(key));
+
+        assertThat(onlyFault(inventory("{ config: config }", "address: a")).value())
+                .isEqualTo("'" + key + "'");
     }
 
     @Test
