@@ -21,8 +21,8 @@ import javax.crypto.spec.SecretKeySpec;
  *
  * <p>An unreadable line becomes a fault, and the other lines still apply. For a port other than 22, the lines for
  * {@code [host]:port} decide. If there are none, a key listed for the bare name is accepted, as with {@code ssh}. Any
- * other key then counts as unknown, not as changed. A {@code @revoked} key is never accepted. Sources: sshd(8), section SSH_KNOWN_HOSTS FILE
- * FORMAT, and check_host_key in OpenSSH's sshconnect.c.
+ * other key then counts as unknown, not as changed. A {@code @revoked} key is never accepted. Sources: sshd(8),
+ * section SSH_KNOWN_HOSTS FILE FORMAT, and check_host_key in OpenSSH's sshconnect.c.
  */
 final class KnownHosts {
 
@@ -208,7 +208,8 @@ final class KnownHosts {
         if (fields.size() < 3) {
             throw new IllegalArgumentException("%d fields, expected hosts, key type and key".formatted(fields.size()));
         }
-        HostKeyLine entry = new HostKeyLine(key(fields.get(1), fields.get(2)), number, marker);
+        HostKey key = key(fields.get(1), fields.get(2));
+        HostKeyLine entry = new HostKeyLine(marker == Marker.REVOKED ? plain(key) : key, number, marker);
         if (fields.get(0).startsWith("|")) {
             addHashed(fields.get(0), entry);
         } else {
@@ -227,6 +228,17 @@ final class KnownHosts {
             throw new IllegalArgumentException("the key is no %s key".formatted(type));
         }
         return new HostKey(type, blob);
+    }
+
+    /** As with ssh, a revoked certificate revokes the key inside it. */
+    private static HostKey plain(HostKey key) {
+        if (!key.type().endsWith(PublicHalf.CERTIFICATE)) {
+            return key;
+        }
+        PublicHalf certificate = PublicHalf.decode(decoded("key", key.encoded()))
+                .orElseThrow(() -> new IllegalArgumentException("the certificate is damaged"));
+        return new HostKey(
+                key.type().replace(PublicHalf.CERTIFICATE, ""), certificate.plain().blob());
     }
 
     private void addHashed(String field, HostKeyLine entry) {

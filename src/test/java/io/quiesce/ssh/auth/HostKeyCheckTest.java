@@ -8,6 +8,7 @@ import io.quiesce.inventory.SshOptions;
 import io.quiesce.ssh.OpenSshTools;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host certificates that a listed authority has signed, and that still must not count. */
 class HostKeyCheckTest {
@@ -45,6 +47,28 @@ class HostKeyCheckTest {
         // the nonce follows the type
         certificate[45] ^= 1;
         assertUnknown(certificate, "Signature verification failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"host.pub", "host-cert.pub", "authority.pub"})
+    void aHostIsRevokedByItsKeyItsCertificateOrItsAuthority(String file) throws Exception {
+        byte[] certificate = certificate("-h -n m1");
+        String revoked = "@revoked * " + Files.readString(folder.resolve(file));
+        Files.writeString(folder.resolve("known"), revoked, StandardOpenOption.APPEND);
+        HostKeyCheck check = check();
+
+        assertThat(check.verify("m1", 22, new Buffer.PlainBuffer(certificate).readPublicKey()))
+                .isFalse();
+        assertThat(Objects.requireNonNull(check.refusal()).reason()).isEqualTo(Reason.HOST_KEY_CHANGED);
+    }
+
+    @Test
+    void aCertificateOfAnotherAuthorityLeavesTheHostUnknown() throws Exception {
+        byte[] certificate = certificate("-h -n m1");
+        Path other = OpenSshTools.publicHalf(new OpenSshTools(folder).key("other"));
+        Files.writeString(folder.resolve("known"), "@cert-authority * " + Files.readString(other));
+
+        assertUnknown(certificate, "no @cert-authority line");
     }
 
     private void assertUnknown(byte[] certificate, String flaw) throws Exception {
