@@ -151,13 +151,9 @@ public final class SshCommandRunner implements CommandRunner, AutoCloseable {
         }
     }
 
-    /** Reads and decrypts the keys of an inventory in the background, and logs their faults. */
-    public Future<List<KeyFault>> readKeys(Inventory inventory) {
-        return connections.inBackground(() -> {
-            List<KeyFault> faults = connections.connector().keyring().faults(inventory);
-            faults.forEach(fault -> log.warn("SSH: {}. {}", fault.text(), fault.remedy()));
-            return faults;
-        });
+    /** Reads and decrypts the keys of an inventory for later logins, and returns their faults. */
+    public List<KeyFault> readKeys(Inventory inventory) {
+        return connections.connector().keyring().faults(inventory);
     }
 
     @Override

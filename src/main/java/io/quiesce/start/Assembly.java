@@ -24,12 +24,14 @@ import io.quiesce.secrets.SecretProblem;
 import io.quiesce.secrets.SecretRunner;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;
+import io.quiesce.ssh.auth.KeyWatch;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.transcript.SeenNodes;
 import io.quiesce.transcript.Transcript;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -116,11 +118,14 @@ class Assembly {
     /** The bare SSH runner. It is not injected by default, because other beans must send through {@link #wire}. */
     @Bean(destroyMethod = "close", defaultCandidate = false)
     SshCommandRunner shells(Inventory inventory, Transcript transcript, Presence presence) {
-        SshCommandRunner shells =
-                new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
-        shells.readKeys(inventory);
-        inventory.onChange(() -> shells.readKeys(inventory));
-        return shells;
+        return new SshCommandRunner(inventory, SshSettings.DEFAULTS, transcript::markRemoved, presence::mayAct);
+    }
+
+    @Bean(destroyMethod = "close")
+    KeyWatch keyWatch(@Qualifier("shells") SshCommandRunner shells, Inventory inventory) {
+        KeyWatch watch = new KeyWatch(() -> shells.readKeys(inventory), Duration.ofMinutes(1));
+        inventory.onChange(watch::readSoon);
+        return watch;
     }
 
     /** Removes the last job directories when a run ends. During a run, each act removes those of earlier acts. */

@@ -349,7 +349,7 @@ class OpenSshLoginIT extends InventoryFolder {
         Inventory inventory = inventory("IdentityFile missing\nIdentityFile key", "passphrase-file: " + store);
 
         try (SshCommandRunner runner = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
-            assertThat(runner.readKeys(inventory).get())
+            assertThat(runner.readKeys(inventory))
                     .extracting(KeyFault::cause)
                     .containsExactly(KeyFault.Cause.UNREADABLE);
             Files.delete(store);

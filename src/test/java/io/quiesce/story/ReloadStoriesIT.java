@@ -6,6 +6,7 @@ import static io.quiesce.reload.InventoryOnDisk.text;
 import static io.quiesce.reload.InventoryOnDisk.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.reload.InventoryPoll;
@@ -82,7 +83,7 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
                 .isNotEqualTo(children(run, true).get(0).definitionId());
         poll.poll();
         assertThat(inventory.require("hosts").nodeNames()).containsExactly("db-1", "db-3");
-        assertThat(page("/")).doesNotContain("inventory-title");
+        assertThat(page("/")).doesNotContain("The change of hosts waits");
     }
 
     @Test
@@ -142,6 +143,17 @@ class ReloadStoriesIT extends SeriesStory<ScriptedCluster> {
 
         assertThat(page("/")).contains("is refused", "line 14", "&lt;b&gt;");
         assertThat(inventory.cluster("web")).isEmpty();
+    }
+
+    @Test
+    void theFrontPageNamesAKeyThatCannotBeUsedUntilTheFileDropsIt() {
+        String fault = "SSH: the key /missing/&lt;b&gt; is unreadable: no such file. Correct the path";
+
+        save(HOSTS + "          identity: '/missing/<b>'\n");
+        await().untilAsserted(() -> assertThat(page("/")).contains(fault));
+
+        save(HOSTS);
+        await().untilAsserted(() -> assertThat(page("/")).doesNotContain(fault));
     }
 
     @Test

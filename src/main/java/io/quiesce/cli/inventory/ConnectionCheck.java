@@ -26,9 +26,7 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
 
     static ConnectionCheck of(Inventory inventory) {
         List<String> warnings = new ArrayList<>();
-        new Keyring()
-                .faults(inventory)
-                .forEach(fault -> warnings.add("SSH: %s. %s".formatted(fault.text(), fault.remedy())));
+        new Keyring().faults(inventory).forEach(fault -> warnings.add(fault.sentences()));
         SecretProblem.of(inventory, new SecretFetcher(System.getenv()), true)
                 .forEach(problem -> warnings.add(text(problem)));
         Map<Target, Node> nodes = AllNodes.of(inventory);

@@ -1,6 +1,7 @@
 package io.quiesce.runs.overview;
 
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.KeyWarnings;
 import io.quiesce.inventory.StacksWithoutRunbook;
 import io.quiesce.inventory.yaml.InventoryFaults;
 import io.quiesce.reload.InventoryInForce;
@@ -20,11 +21,13 @@ final class InventoryNotices {
     private final Inventory inventory;
     private final InventoryInForce inForce;
     private final RunbookDeployer deployer;
+    private final KeyWarnings keys;
 
-    InventoryNotices(Inventory inventory, InventoryInForce inForce, RunbookDeployer deployer) {
+    InventoryNotices(Inventory inventory, InventoryInForce inForce, RunbookDeployer deployer, KeyWarnings keys) {
         this.inventory = inventory;
         this.inForce = inForce;
         this.deployer = deployer;
+        this.keys = keys;
     }
 
     /** @param faults why the file is refused, in lines; empty if it is good */
@@ -37,6 +40,11 @@ final class InventoryNotices {
 
     Notices now(List<StartableRunbook> runbooks) {
         List<String> remarks = new ArrayList<>();
+        List<String> ofKeys = keys.sentences();
+        ofKeys.stream().limit(MAX_FAULTS).forEach(remarks::add);
+        if (ofKeys.size() > MAX_FAULTS) {
+            remarks.add("SSH: the log has all %d faults of keys.".formatted(ofKeys.size()));
+        }
         inForce.pending().stream().map(PendingChange::sentence).forEach(remarks::add);
         for (String name : inForce.withoutTheirCopy()) {
             remarks.add("The run on %s works with the present file. Its own copy is unusable; the log says why."

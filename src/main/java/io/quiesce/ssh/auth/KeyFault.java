@@ -5,9 +5,8 @@ package io.quiesce.ssh.auth;
  *
  * @param subject such as {@code the key /etc/quiesce/key}
  * @param detail continues the subject to a clause
- * @param hasAlternative whether another key can still be offered to the same server
  */
-public record KeyFault(Cause cause, String subject, String detail, boolean hasAlternative) {
+public record KeyFault(Cause cause, String subject, String detail) {
 
     public enum Cause {
         UNREADABLE("Correct the path, or let the user who runs Quiesce read the file."),
@@ -26,21 +25,14 @@ public record KeyFault(Cause cause, String subject, String detail, boolean hasAl
 
     private static final int MAX_FOREIGN_TEXT = 300;
 
-    KeyFault(Cause cause, String subject, String detail) {
-        this(cause, subject, detail, false);
-    }
-
-    KeyFault withAlternative(boolean exists) {
-        return new KeyFault(cause, subject, detail, exists);
-    }
-
     /** One clause, without a full stop. */
     public String text() {
         return subject + " " + detail;
     }
 
-    public String remedy() {
-        return cause.remedy;
+    /** The fault and its remedy. */
+    public String sentences() {
+        return "SSH: %s. %s".formatted(text(), cause.remedy);
     }
 
     /** Makes text from a server, an agent or a file fit for a message. */

@@ -238,7 +238,8 @@ final class KnownHosts {
         PublicHalf certificate = PublicHalf.decode(decoded("key", key.encoded()))
                 .orElseThrow(() -> new IllegalArgumentException("the certificate is damaged"));
         return new HostKey(
-                key.type().replace(PublicHalf.CERTIFICATE, ""), certificate.plain().blob());
+                key.type().replace(PublicHalf.CERTIFICATE, ""),
+                certificate.plain().blob());
     }
 
     private void addHashed(String field, HostKeyLine entry) {

@@ -117,11 +117,7 @@ final class OfferList {
         if (offers.isEmpty() && faults.isEmpty()) {
             faults.add(new KeyFault(Cause.UNREADABLE, "a key", "is missing: IdentityFile names none"));
         }
-        return new KeyOffers(
-                offers,
-                faults.stream()
-                        .map(fault -> fault.withAlternative(!offers.isEmpty()))
-                        .toList());
+        return new KeyOffers(offers, List.copyOf(faults));
     }
 
     /** ssh-add loads the certificate beside a key, so the same one may be in both places. */

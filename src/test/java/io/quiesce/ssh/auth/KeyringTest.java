@@ -2,7 +2,6 @@ package io.quiesce.ssh.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SshOptions.LoginKeys;
@@ -110,7 +109,7 @@ class KeyringTest {
         Path certificate = tools.certify(key, tools.key("authority"), "-V", period);
 
         assertThat(faults(key, Optional.empty()))
-                .containsExactly(new KeyFault(Cause.EXPIRED, "the certificate " + certificate, detail, true));
+                .containsExactly(new KeyFault(Cause.EXPIRED, "the certificate " + certificate, detail));
     }
 
     @Test
@@ -132,17 +131,10 @@ class KeyringTest {
     }
 
     @Test
-    void saysWhyAnAgentIsOfNoUseAndWhetherAKeyIsLeft() throws Exception {
+    void saysWhyAnAgentIsOfNoUse() throws Exception {
         assertOnlyFault(faultsWithAgent("$SSH_AUTH_SOCK"), Cause.NO_AGENT, "$SSH_AUTH_SOCK is not set");
         assertOnlyFault(faultsWithAgent(folder.resolve("gone").toString()), Cause.NO_AGENT, "cannot be asked");
-        String empty = tools.agent().toString();
-
-        assertThat(faultsWithAgent(empty))
-                .extracting(KeyFault::cause, KeyFault::hasAlternative)
-                .containsExactly(tuple(Cause.NO_AGENT, false));
-        assertThat(faultsWithAgent(empty, tools.key("key")))
-                .extracting(KeyFault::cause, KeyFault::hasAlternative)
-                .containsExactly(tuple(Cause.NO_AGENT, true));
+        assertOnlyFault(faultsWithAgent(tools.agent().toString()), Cause.NO_AGENT, "holds no key");
     }
 
     @Test
