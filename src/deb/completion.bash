@@ -13,7 +13,7 @@ _quiesce() {
     words='import keyscan'
   elif [[ $current == -* ]]; then
     case "${COMP_WORDS[1]} ${COMP_WORDS[2]}" in
-      'lab '*) words='--directory= --port= --pace=' ;;
+      'lab '*) words="--directory --port --pace $shared" ;;
       'check '*) words="--inventory --connect --cluster $shared" ;;
       'lint '*) words="--inventory $shared" ;;
       'inventory import') words="--output --cluster --role --fact --ssh-config --force $shared" ;;
@@ -28,8 +28,5 @@ _quiesce() {
     esac
   fi
   mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")
-  if [[ ${COMPREPLY[0]-} == *= ]]; then
-    compopt -o nospace
-  fi
 }
 complete -o default -F _quiesce quiesce

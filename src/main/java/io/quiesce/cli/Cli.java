@@ -1,5 +1,7 @@
 package io.quiesce.cli;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,6 @@ public final class Cli {
         "Without a command, Quiesce starts the server:",
         "  --inventory=FILE   The clusters. Default: inventory.yml, or else the lab.",
         "  --NAME=VALUE       A setting, such as --server.port=8080.",
-        "Only the simulated hosts:",
-        "  quiesce lab [--directory=lab] [--port=8081] [--pace=1.0]",
         "",
         "Exit codes: 0 good, 1 a fault found or a run not done, 2 wrong usage."
     };
@@ -66,7 +66,7 @@ public final class Cli {
         command.getSubcommands().values().forEach(Cli::addSharedOptions);
     }
 
-    /** The commands and their options, from which the shell's completion is generated. */
+    /** The commands and their options, with which the shell's completion is compared. */
     public CommandLine model() {
         return root;
     }
@@ -80,11 +80,14 @@ public final class Cli {
         } catch (ParameterException wrong) {
             return report(console, CommandFailure.usage(explained(wrong)));
         } catch (CommandLine.ExecutionException e) {
-            Throwable cause = e.getCause();
-            if (cause != null && cause instanceof Exit.Reason reason) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            if (cause instanceof Exit.Reason reason) {
                 return report(console, String.valueOf(cause.getMessage()), reason.exitCode());
             }
-            throw e;
+            StringWriter trace = new StringWriter();
+            cause.printStackTrace(new PrintWriter(trace));
+            console.note(trace.toString().stripTrailing());
+            return report(console, "The command failed unexpectedly: " + cause, Exit.FAULT);
         } finally {
             console.clearProgress();
         }

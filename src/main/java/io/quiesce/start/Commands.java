@@ -31,6 +31,7 @@ public final class Commands {
         BY_NAME.put("check", () -> CheckCommand.class);
         BY_NAME.put("lint", () -> LintCommand.class);
         BY_NAME.put("inventory", () -> InventoryCommand.class);
+        BY_NAME.put(LabCommand.NAME, () -> LabCommand.class);
 
         // with a server
         BY_NAME.put("status", () -> StatusCommand.class);
@@ -48,10 +49,15 @@ public final class Commands {
         return BY_NAME.keySet();
     }
 
-    /** Whether these arguments are for a command, and not for the server or the lab. */
+    /** Whether these arguments are for a command, and not for the server. */
     static boolean areCalledBy(String... args) {
         return args.length > 0
                 && (BY_NAME.containsKey(args[0]) || Stream.of(args).anyMatch(SHARED_OPTIONS::contains));
+    }
+
+    /** Whether the command is the lab, which alone starts Spring. */
+    static boolean isLab(String... args) {
+        return Stream.of(args).filter(BY_NAME::containsKey).limit(1).anyMatch(LabCommand.NAME::equals);
     }
 
     /** Returns the exit code. */

@@ -45,8 +45,7 @@ record ServerArguments(List<String> forSpring) {
     private static String notAnOption(String[] args, int index) {
         String word = nameOf(args[index]);
         String previous = index == 0 ? "" : args[index - 1];
-        List<String> commands =
-                Stream.concat(Commands.names().stream(), Stream.of("lab")).toList();
+        Set<String> commands = Commands.names();
         if (word.startsWith("-")) {
             return unknownOption(word, word.replaceFirst("^-+D?", ""));
         }

@@ -3,16 +3,13 @@ package io.quiesce.start;
 import io.quiesce.cli.Cli;
 import io.quiesce.cli.CommandFailure;
 import io.quiesce.cli.Console;
-import io.quiesce.lab.LabMain;
-import io.quiesce.lab.state.LabFailure;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.Map;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.context.ApplicationListener;
 
-/** Runs a command, the lab alone or the server, depending on the command line. */
+/** Runs a command or the server, depending on the command line. */
 public final class Start {
 
     private Start() {}
@@ -21,12 +18,12 @@ public final class Start {
     public static void run(Class<?> application, String... args) {
         WorkingFolder.fault().map(CommandFailure::fault).ifPresent(Start::refuse);
         if (Commands.areCalledBy(args)) {
-            // without Spring, the libraries would log every detail to standard output
-            System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-            System.setProperty("slf4j.internal.verbosity", "WARN");
+            if (!Commands.isLab(args)) {
+                // without Spring, the libraries would log every detail to standard output
+                System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+                System.setProperty("slf4j.internal.verbosity", "WARN");
+            }
             System.exit(Commands.run(Console.ofProcess(), args));
-        } else if (args.length > 0 && args[0].equals("lab")) {
-            lab(Arrays.copyOfRange(args, 1, args.length));
         } else {
             try {
                 server(application, ServerArguments.of(args));
@@ -63,16 +60,6 @@ public final class Start {
                 // Spring would log the exception with its stack trace
                 refuse(wrong);
             }
-        }
-    }
-
-    private static void lab(String[] args) {
-        try {
-            LabMain.run(args);
-        } catch (LabFailure e) {
-            refuse(CommandFailure.fault(String.valueOf(e.getMessage())));
-        } catch (IllegalArgumentException e) {
-            refuse(CommandFailure.usage(String.valueOf(e.getMessage())));
         }
     }
 

@@ -8,29 +8,32 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Command;
 
 class CliTest {
 
     private static final Map<String, String> XTERM = Map.of("TERM", "xterm");
 
     @ParameterizedTest
-    @ValueSource(strings = {"--help", "-h", "--help --inventory=mine.yml", "--server.port=1 --help", "lab --help"})
+    @ValueSource(strings = {"--help", "-h", "--help --inventory=mine.yml", "--server.port=1 --help"})
     void helpListsTheCommandsAndTheServer(String line) {
         Session help = Session.of(line.split(" "));
 
         assertThat(help.exitCode()).isEqualTo(Exit.OK);
-        assertThat(help.out()).contains("status", "abort", "--inventory=FILE", "quiesce lab", "Exit codes");
+        assertThat(help.out()).contains("status", "abort", "--inventory=FILE", "lab", "Exit codes");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"status", "runs", "plan", "run", "follow", "answer", "abort"})
+    @ValueSource(strings = {"lab", "status", "runs", "plan", "run", "follow", "answer", "abort"})
     void eachCommandHasHelpAndJson(String command) {
         Session help = Session.of(command, "--help");
 
@@ -52,6 +55,10 @@ class CliTest {
         "abort 17, --reason",
         "run hosts-shutdown, CLUSTER",
         "plan hosts-shutdown, RUNBOOK and CLUSTER",
+        "lab --prot=0, Did you mean --port?",
+        "lab --port 65536, 65536",
+        "lab --port=1.5, --port",
+        "lab --pace=0, above 0",
         "stauts --json, Did you mean status?",
         "--json, A command is missing"
     })
@@ -68,6 +75,24 @@ class CliTest {
 
         assertThat(wrong.json().path("error").asText()).contains("Unknown option --token.");
         assertThat(wrong.out() + wrong.err()).doesNotContain("qsc_secret");
+    }
+
+    @Command(name = "broken")
+    static final class Broken implements Callable<Integer> {
+        @Override
+        public Integer call() {
+            throw new IllegalStateException("a bug");
+        }
+    }
+
+    @Test
+    void anUnexpectedFailureIsAFaultAndJsonToo() {
+        Session session = Session.capture(
+                Map.of(), "", false, console -> new Cli(console, List.of(Broken.class)).run("broken", "--json"));
+
+        assertThat(session.exitCode()).isEqualTo(Exit.FAULT);
+        assertThat(session.json().path("error").asText()).contains("a bug");
+        assertThat(session.err()).contains("Broken.call");
     }
 
     @Test

@@ -40,7 +40,7 @@ class LabWebIT {
 
     @BeforeAll
     static void start() {
-        context = LabMain.start(directory, new LabOptions(0.05), 0, "lab");
+        context = LabMain.start(directory, new LabOptions(0.05), 0);
     }
 
     @AfterAll

@@ -23,9 +23,7 @@ class CompletionTest {
     void offersEachCommandAndEachOption() throws Exception {
         CommandLine root = Commands.all(Console.ofProcess()).model();
 
-        assertThat(offered(""))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(Commands.names().stream(), Stream.of("lab"))
-                        .toList());
+        assertThat(offered("")).containsExactlyInAnyOrderElementsOf(Commands.names());
         for (CommandLine command : root.getSubcommands().values()) {
             assertOffered(command.getCommandName(), command);
         }

@@ -112,11 +112,15 @@ class ServerArgumentsTest {
     }
 
     @Test
-    void helpWinsOverTheServerAndTheLab() {
+    void helpWinsOverTheServer() {
         assertThat(Commands.areCalledBy("--inventory=mine.yml", "--help")).isTrue();
-        assertThat(Commands.areCalledBy("lab", "-h")).isTrue();
-        assertThat(Commands.areCalledBy("lab")).isFalse();
         assertThat(Commands.areCalledBy()).isFalse();
+    }
+
+    @Test
+    void aClusterNamedLabIsNotTheCommand() {
+        assertThat(Commands.isLab("--json", "lab")).isTrue();
+        assertThat(Commands.isLab("status", "lab")).isFalse();
     }
 
     private List<String> accepted(String line) {

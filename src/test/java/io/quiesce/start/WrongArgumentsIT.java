@@ -23,7 +23,8 @@ class WrongArgumentsIT {
         "--version, 0, Quiesce \\d",
         "chekc --server.port=0, 2, Did you mean check",
         "--quiesce.inventroy=mine.yml --server.port=0, 2, Did you mean --quiesce.inventory",
-        "lab --prot=0, 2, --port="
+        "lab --help, 0, Usage: quiesce lab",
+        "lab --prot=0, 2, Did you mean --port"
     })
     void nothingIsStartedOrWritten(String line, int exitCode, String pattern) throws Exception {
         PackagedJar.Call call = PackagedJar.call(folder, line.split(" "));
