@@ -94,6 +94,10 @@ final class Follower {
 
     /** Prints new questions, and asks the first one that can be asked. Returns whether there was one. */
     private boolean putToPerson(List<Question> questions) {
+        if (!questions.isEmpty()) {
+            // a question that comes back is printed again, since another one is on the screen by then
+            printed.keySet().retainAll(questions.stream().map(Dialogue::key).toList());
+        }
         for (Question question : questions) {
             Dialogue dialogue = printed.get(Dialogue.key(question));
             if (dialogue == null) {

@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * The API of a running server. Each method throws {@link RequestFailed}. A change is sent once, and no redirect is
@@ -162,11 +163,13 @@ final class Server {
                         RequestFailed.NO_ANSWER,
                         "Cannot connect to " + address + ". Is Quiesce running there? See --server.");
             }
-            throw unanswered(
-                    request,
-                    cause instanceof SSLException
-                            ? "failed in TLS (" + cause.getMessage() + "). For your own CA, use --ca-file"
-                            : "closed the connection (" + cause.getMessage() + ")");
+            if (cause instanceof SSLHandshakeException) {
+                throw new RequestFailed(
+                        RequestFailed.NO_ANSWER,
+                        address + " failed in TLS (" + cause.getMessage() + "). For your own CA, use --ca-file.");
+            }
+            String how = cause instanceof SSLException ? "failed in TLS" : "closed the connection";
+            throw unanswered(request, how + " (" + cause.getMessage() + ")");
         }
     }
 

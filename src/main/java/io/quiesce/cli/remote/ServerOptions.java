@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
 final class ServerOptions {
 
     private static final int MAX_TOKEN_BYTES = 1024;
+    private static final String TOKEN_PREFIX = "qsc_";
 
     @Option(
             names = "--server",
@@ -104,13 +105,18 @@ final class ServerOptions {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             return new String(in.readNBytes(MAX_TOKEN_BYTES), UTF_8).replace("\uFEFF", "");
         } catch (IOException e) {
-            throw CommandFailure.usage("The token file " + file + " is missing or cannot be read.");
+            throw CommandFailure.usage(
+                    file.startsWith(TOKEN_PREFIX)
+                            ? "--token-file takes the name of a file. Put the token itself in QUIESCE_TOKEN."
+                            : "The token file " + file + " is missing or cannot be read.");
         }
     }
 
+    /** Checks the prefix, so that another secret is not sent by mistake. */
     private static String bearer(String token, String source) {
-        if (!token.strip().matches("[\\w.~+/=-]+")) {
-            throw CommandFailure.usage(source + " holds no token: expected one word that begins with qsc_.");
+        if (!token.strip().matches(TOKEN_PREFIX + "\\w+")) {
+            throw CommandFailure.usage(
+                    source + " holds no token: expected one word that begins with " + TOKEN_PREFIX + ".");
         }
         return "Bearer " + token.strip();
     }

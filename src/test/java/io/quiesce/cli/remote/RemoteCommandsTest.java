@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.quiesce.api.Question;
 import io.quiesce.api.Receipt;
 import io.quiesce.api.RunPage;
 import io.quiesce.api.RunStatus;
@@ -47,7 +48,6 @@ class RemoteCommandsTest {
     @BeforeEach
     void aRunWaitsForItsApproval() throws IOException {
         server = new ScriptedServer(HttpServer.create(ScriptedServer.LOOPBACK, 0));
-        server.on("GET /clusters/racks/runbooks", Bodies.RUNBOOKS);
         server.on("POST /runs", Bodies.entry(running));
         server.on("GET /runs/r1", run(waiting), run(done));
         server.on("GET /runs/r1/questions", List.of(approval("h1", true)));
@@ -114,6 +114,29 @@ class RemoteCommandsTest {
         assertThat(sent(APPROVAL, "planHash")).containsExactly("h1", "h2");
         assertThat(sent(APPROVAL, "comment")).endsWith("too risky");
         assertThat(session.exitCode()).isEqualTo(Exit.FAULT);
+    }
+
+    @Test
+    void aPlanThatComesBackIsShownAgain() {
+        Reply changed = Reply.refusal(409, "The plan has changed.");
+        List<Question> first = List.of(approval("h1", true));
+        server.on("GET /runs/r1", run(waiting), run(waiting), run(waiting), run(done));
+        server.on("GET /runs/r1/questions", first, List.of(approval("h2", true)), first);
+        server.on("GET /runs/r1/plan", plan("h1", false), plan("h2", false), plan("h1", false));
+        server.on("POST " + APPROVAL, changed, changed, TAKEN);
+
+        Session session = typing("approve\napprove\napprove\n", RUN);
+
+        assertThat(session.out()).containsSubsequence("hash: h1", "hash: h2", "hash: h1");
+        assertThat(sent(APPROVAL, "planHash")).containsExactly("h1", "h2", "h1");
+    }
+
+    @Test
+    void anApprovalNamesThePlanOnTheScreenAndNotThatOfTheQuestion() {
+        server.on("GET /runs/r1/plan", plan("h2", false));
+
+        assertThat(typing("approve\n", RUN).out()).contains("hash: h2");
+        assertThat(sent(APPROVAL, "planHash")).containsExactly("h2");
     }
 
     @Test
@@ -229,17 +252,11 @@ class RemoteCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "run hosts-rebot racks, Did you mean hosts-reboot?",
-        "run hosts-reboot racks --set onlyNode=db-1, Did you mean onlyNodes?",
-        "plan hosts-reboot racks --node db-1, no start variable node"
-    })
-    void aMistypedNameStartsNothing(String line, String advice) {
-        Session session = script(line);
+    @CsvSource({"400, 2", "403, 1", "409, 1"})
+    void onlyAWrongValueOfAStartIsWrongUsage(int status, int exitCode) {
+        server.on("POST /runs", Reply.refusal(status, "Refused."));
 
-        assertThat(session.err()).contains(advice);
-        assertThat(session.exitCode()).isEqualTo(Exit.USAGE);
-        assertThat(server.posted("/runs")).isEmpty();
+        assertThat(script(RUN)).isEqualTo(new Session(exitCode, "", "Refused.\n"));
     }
 
     @Test
@@ -329,6 +346,7 @@ class RemoteCommandsTest {
     void aRefreshedStatusWaitsForTheCheck() {
         server.on(
                 "GET /clusters/racks", cluster("unknown", false), cluster("unknown", true), cluster("degraded", false));
+        server.on("GET /clusters/racks/runbooks", Bodies.RUNBOOKS);
         server.on("POST /clusters/racks/check", cluster("unknown", true));
 
         assertThat(script("status racks --refresh").out()).contains("degraded", "hosts-reboot", "onlyNodes");

@@ -84,6 +84,8 @@ class ServerOptionsTest {
                         status(Map.of(), ""),
                         status(Map.of(), "", "--user", "ada"),
                         status(Map.of("QUIESCE_TOKEN", "two\nsecrets"), ""),
+                        status(Map.of("QUIESCE_TOKEN", "other-secrets"), ""),
+                        status(TOKEN, "", "--token-file", "qsc_secrets"),
                         status(TOKEN, "", "--token-file", empty),
                         status(TOKEN, "", "--token-file", folder.toString()),
                         status(TOKEN, "", "--token-file", empty, "--user", "ada"),
