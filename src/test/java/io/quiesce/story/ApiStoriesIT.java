@@ -115,6 +115,7 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
                 .endsWith(body(operator.get(Routes.CLUSTERS + "/hosts"), 200, ClusterEntry.class)
                         .heldBy());
         assertRefused(tryToStart(SHUTDOWN, REASON, null), 409, "hosts");
+        assertRefused(tryToStart(SHUTDOWN, Map.of("reason", "x", "colour", "red"), null), 400, "colour");
         assertRefused(answer(run, approval, "approve", null), 400, "planHash");
         assertRefused(answer(run, approval, "approve", "0123"), 409, "0123");
         assertRefused(answer(run, approval, "maybe", plan.hash()), 400, "maybe");

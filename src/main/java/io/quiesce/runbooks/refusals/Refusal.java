@@ -21,6 +21,11 @@ public interface Refusal {
         return "";
     }
 
+    /** Whether the request is right, and only another run's cluster lock is in its way. */
+    default boolean isForLock() {
+        return false;
+    }
+
     /** Finds the refusal in a chain of causes. The engine wraps the exceptions of steps and listeners. */
     static Optional<Refusal> among(Throwable problem) {
         @Nullable Throwable cause = problem;

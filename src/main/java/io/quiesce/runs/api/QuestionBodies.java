@@ -66,11 +66,15 @@ final class QuestionBodies {
     /**
      * Returns the variables of an answer.
      *
-     * @throws RunRefused if the hash of the plan is missing, or a field is wrong
+     * @throws RunRefused if the hash of the plan is missing or out of place, or a field is wrong
      */
     static Map<String, @Nullable Object> answer(OpenQuestion question, AnswerRequest request) {
         if (question.plan() != null && request.planHash() == null) {
             throw RunRefused.wrong("'planHash' is missing, expected the hash of the plan that you have read.");
+        }
+        if (question.plan() == null && request.planHash() != null) {
+            throw RunRefused.notNow("Your answer is for a plan, but the question '%s' approves none. It does not count."
+                    .formatted(question.title()));
         }
         Map<String, @Nullable Object> answer =
                 GivenValues.completed(question.fields(), Objects.requireNonNullElse(request.fields(), Map.of()));

@@ -7,7 +7,6 @@ import io.quiesce.api.RunbookEntry;
 import io.quiesce.api.StartRequest;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.lease.Leases;
 import io.quiesce.plan.Remedy;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.forms.FormField;
@@ -53,7 +52,6 @@ final class StartApi {
     private final StartFormReader forms;
     private final FurtherFields diagrams;
     private final RuntimeService runtime;
-    private final Leases leases;
     private final RunEntries entries;
 
     StartApi(
@@ -63,7 +61,6 @@ final class StartApi {
             StartFormReader forms,
             FurtherFields diagrams,
             RuntimeService runtime,
-            Leases leases,
             RunEntries entries) {
         this.inventory = inventory;
         this.startable = startable;
@@ -71,7 +68,6 @@ final class StartApi {
         this.forms = forms;
         this.diagrams = diagrams;
         this.runtime = runtime;
-        this.leases = leases;
         this.entries = entries;
     }
 
@@ -115,18 +111,18 @@ final class StartApi {
             }
             values.put(PLAN_ONLY, true);
         }
-        return entries.of(start(runbook, cluster, values));
+        return entries.of(start(runbook, values));
     }
 
     /** The engine refuses every start with 400. A program must be able to tell a lock from a mistake of its own. */
-    private String start(String runbook, String cluster, Map<String, @Nullable Object> values) {
+    private String start(String runbook, Map<String, @Nullable Object> values) {
         try {
             return runtime.startProcessInstanceByKey(runbook, GivenValues.variables(values))
                     .getId();
         } catch (RequestRefused refused) {
-            boolean isLocked =
-                    !values.containsKey(PLAN_ONLY) && leases.of(cluster).isPresent();
-            throw isLocked ? new RequestRefused(Status.CONFLICT, String.valueOf(refused.getMessage())) : refused;
+            throw refused.isForLock()
+                    ? new RequestRefused(Status.CONFLICT, String.valueOf(refused.getMessage()))
+                    : refused;
         }
     }
 

@@ -223,11 +223,11 @@ final class TakeLease implements JavaDelegate {
             child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
             site.ifPresent(its -> leases.takeFor(lease, clusters));
         } catch (LeaseHeld held) {
-            throw new StartRefused(String.valueOf(held.getMessage()), runbook, lease.cluster());
+            throw StartRefused.forLock(String.valueOf(held.getMessage()), runbook, lease.cluster());
         }
         Optional<String> overlap = child.isEmpty() ? inForce.overlap(clusters) : Optional.empty();
         if (overlap.isPresent()) {
-            throw new StartRefused(overlap.get(), runbook, lease.cluster());
+            throw StartRefused.forLock(overlap.get(), runbook, lease.cluster());
         }
         inForce.keepFor(lease);
         // each cluster learns of one run: of a series over its nodes, or of its own run in a site

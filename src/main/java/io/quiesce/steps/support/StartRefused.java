@@ -10,15 +10,31 @@ public final class StartRefused extends ProcessEngineException implements Refusa
     private static final long serialVersionUID = 1L;
 
     private final String requestDescription;
+    private final boolean forLock;
 
     public StartRefused(String sentence) {
         super(sentence);
         this.requestDescription = "";
+        this.forLock = false;
     }
 
     public StartRefused(String sentence, ProcessDefinition runbook, String cluster) {
+        this(sentence, runbook, cluster, false);
+    }
+
+    private StartRefused(String sentence, ProcessDefinition runbook, String cluster, boolean forLock) {
         super(sentence);
+        this.forLock = forLock;
         this.requestDescription = "%s, %s".formatted(runbook.getName(), cluster);
+    }
+
+    public static StartRefused forLock(String sentence, ProcessDefinition runbook, String cluster) {
+        return new StartRefused(sentence, runbook, cluster, true);
+    }
+
+    @Override
+    public boolean isForLock() {
+        return forLock;
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.quiesce.story.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.api.Routes;
+import io.quiesce.api.StartRequest;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.plan.CheckCode;
 import io.quiesce.scenario.Desk;
@@ -72,6 +74,9 @@ class SiteStoriesIT extends SiteStory {
                 .id();
 
         assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("Cluster ovs is held", other);
+        assertThat(operator.post(Routes.RUNS, new StartRequest(SHUTDOWN, "campus", Map.of("reason", "work"), null))
+                        .status())
+                .isEqualTo(409);
         assertThat(lockedClusters()).containsExactly("ovs");
         assertThat(page("/")).contains("locked: ovs");
 

@@ -1,0 +1,60 @@
+package io.quiesce.runs.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quiesce.api.AnswerRequest;
+import io.quiesce.basics.Json;
+import io.quiesce.runbooks.questions.QuestionPlan;
+import io.quiesce.runs.questions.OpenQuestion;
+import io.quiesce.runs.visitor.RunRefused;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.HttpStatus;
+
+class QuestionBodiesTest {
+
+    private static final QuestionPlan PLAN = new QuestionPlan(Json.object().put("hash", "h1"), "", true);
+
+    private static Map<String, Object> approve(QuestionPlan plan, String hash) {
+        OpenQuestion question = new OpenQuestion(
+                "r1",
+                "",
+                "t1",
+                "",
+                "",
+                Instant.EPOCH,
+                List.of(),
+                null,
+                true,
+                true,
+                "",
+                "Go on?",
+                List.of(),
+                List.of(),
+                "",
+                List.of(),
+                plan);
+        return QuestionBodies.answer(question, new AnswerRequest("approve", null, hash, null));
+    }
+
+    private static void assertRefused(QuestionPlan plan, String hash, HttpStatus status) {
+        assertThatThrownBy(() -> approve(plan, hash))
+                .isInstanceOfSatisfying(RunRefused.class, refused -> assertThat(refused.status())
+                        .isEqualTo(status));
+    }
+
+    @Test
+    void anApprovalNeedsTheHashOfItsPlan() {
+        assertThat(approve(PLAN, "h1")).isEqualTo(Map.of("decision", "approve"));
+        assertRefused(PLAN, null, HttpStatus.BAD_REQUEST);
+    }
+
+    @Test
+    void aLateApprovalOfAPlanDoesNotAnswerTheNextQuestion() {
+        assertThat(approve(null, null)).isEqualTo(Map.of("decision", "approve"));
+        assertRefused(null, "h1", HttpStatus.CONFLICT);
+    }
+}
