@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class AnsibleImport {
 
     private static final Set<String> OVER_SSH = Set.of("ssh", "smart", "paramiko", "paramiko_ssh");
+    private static final Set<String> ANSIBLE_ITSELF = Set.of("localhost", "127.0.0.1", "::1");
 
     /**
      * What the user has chosen.
@@ -89,8 +90,11 @@ final class AnsibleImport {
             if (earlier != null) {
                 throw new NotPortable("it is in both %s and %s, and went to the first".formatted(earlier, group));
             }
-            String connection = variables.text("ansible_connection").orElse("ssh");
-            if (!OVER_SSH.contains(connection.replace("ansible.builtin.", ""))) {
+            String connection = variables.text("ansible_connection").orElse("ssh").replace("ansible.builtin.", "");
+            if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {
+                throw new NotPortable("Ansible runs on it, and needs no SSH to reach it");
+            }
+            if (!OVER_SSH.contains(connection)) {
                 omit(host, Kind.OTHER_HOST, "ansible_connection is not SSH");
                 return Optional.empty();
             }
@@ -123,13 +127,22 @@ final class AnsibleImport {
     }
 
     private Map<String, Object> ssh(String host, HostVariables variables) {
+        if (!variables.text("ansible_ssh_executable").orElse("ssh").matches("(.*/)?ssh")
+                || variables.text("ansible_paramiko_proxy_command").isPresent()) {
+            throw new NotPortable("Ansible reaches it through a program of its own");
+        }
         SshArguments arguments = new SshArguments(
                 Stream.of("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
                         .flatMap(name -> variables.text(name).stream())
                         .collect(Collectors.joining(" ")),
                 choices.paths());
         Map<String, Object> ssh = new LinkedHashMap<>(arguments.settings());
-        choices.sshConfig().ifPresent(file -> ssh.put("config", choices.paths().apply(file)));
+        choices.sshConfig().map(choices.paths()).ifPresent(file -> {
+            // in another file, the same alias may stand for another machine
+            if (!file.equals(ssh.computeIfAbsent("config", key -> file))) {
+                omit(host, Kind.SETTING, "--ssh-config, since the SSH arguments name another file");
+            }
+        });
         variables.text("ansible_ssh_port", "ansible_port").ifPresent(port -> ssh.put("port", port));
         arguments.dropped().forEach(option -> omit(host, Kind.SETTING, "the SSH option " + option));
         optional(host, () -> variables.text("ansible_ssh_user", "ansible_user"))

@@ -62,6 +62,13 @@ final class AnsibleList {
                 .toList();
     }
 
+    /** Returns the names of all variables that some host has. */
+    Set<String> variableNames() {
+        Set<String> names = new HashSet<>();
+        root.path(META).path("hostvars").forEach(host -> host.fieldNames().forEachRemaining(names::add));
+        return names;
+    }
+
     HostVariables variables(String host) {
         return new HostVariables(host, root.path(META).path("hostvars").path(host));
     }

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,9 @@ final class ImportCommand implements Callable<Integer> {
                 .forEach(omission ->
                         console.line(isMissingHost(omission) ? Text.bad(omission.sentence()) : omission.sentence()));
         report.faults().forEach(fault -> console.line(Text.bad("Correct " + fault)));
+        if (report.omissions().stream().anyMatch(omission -> omission.kind() == Omission.Kind.VARIABLE)) {
+            console.line(Text.faint("To keep a variable, such as the rack, name it with --fact."));
+        }
         if (imported.nodes().stream().noneMatch(node -> node.ssh().containsKey("config"))) {
             console.line(
                     Text.faint("Settings in ansible.cfg and ~/.ssh/config are not in the input; see --ssh-config."));
@@ -132,7 +136,14 @@ final class ImportCommand implements Callable<Integer> {
                             .orElseGet(() -> Stack.called(stack)));
         });
         roles.keySet().forEach(group -> requireGroup(list, group));
-        facts.forEach(fact -> require(FactSyntax.isName(fact), "The fact", fact, FactSyntax.EXPECTED_NAME));
+        for (String fact : facts) {
+            require(FactSyntax.isName(fact), "The fact", fact, FactSyntax.EXPECTED_NAME);
+            Set<String> variables = list.variableNames();
+            if (!variables.contains(fact)) {
+                throw CommandFailure.usage(
+                        "No host has a variable '%s'.%s".formatted(fact, Spelling.hint(fact, variables)));
+            }
+        }
         return new AnsibleImport.Choices(
                 stacks, roles, facts, Optional.ofNullable(sshConfig).map(Path::toString), this::fromOutput);
     }

@@ -93,7 +93,7 @@ final class SshArguments {
         if (letter == 'o' && option.matches()) {
             read(option.group(1), option.group(2).strip());
         } else if (letter == 'F') {
-            settings.putIfAbsent("config", paths.apply(value));
+            settings.putIfAbsent("config", isNoFile(value) ? "none" : paths.apply(value));
         } else if (letter == 'W') {
             forward = value;
         } else {
@@ -111,7 +111,7 @@ final class SshArguments {
             case "proxycommand" -> settings.computeIfAbsent("jump", key -> jump(value));
             case "hostname" -> throw new NotPortable("its SSH arguments set HostName");
             case "userknownhostsfile" -> {
-                if (value.equals("/dev/null") || value.equals("none") || value.contains(" ")) {
+                if (isNoFile(value) || value.contains(" ")) {
                     drop(keyword);
                 } else {
                     settings.putIfAbsent("known-hosts", paths.apply(value));
@@ -119,6 +119,10 @@ final class SshArguments {
             }
             default -> drop(keyword);
         }
+    }
+
+    private static boolean isNoFile(String path) {
+        return path.equals("/dev/null") || path.equals("none");
     }
 
     private void drop(String option) {

@@ -101,6 +101,8 @@ class ImportCommandTest {
                     -oProxyCommand='ssh -q -W [%h]:%p j@b'           | jump: j@b
                     -o ProxyCommand="ssh j@b -p 2 -i /k -W %h:%p"    | jump: [{ address: b, user: j, port: 2, identity: /k }]
                     -o ProxyJump={{ gate }}                          | jump: j@gate
+                    -F none                                          | config: none
+                    -F /dev/null                                     | config: none
                     -l ops -p 2222                                   | port: 2222
                     -o UserKnownHostsFile=/k -o ConnectTimeout=5     | connect-timeout: 5s
                     -o UserKnownHostsFile=/dev/null                  | the SSH option UserKnownHostsFile (a)
@@ -126,6 +128,9 @@ class ImportCommandTest {
                     ansible_ssh_common_args | -o ProxyCommand='sshpass -p planted ssh -W %h:%p b'
                     ansible_ssh_common_args | -o ProxyCommand='ssh b nc %h %p'
                     ansible_ssh_common_args | -o HostName=elsewhere
+                    ansible_ssh_executable  | /opt/tunnel-ssh
+                    ansible_paramiko_proxy_command | ssh -W %h:%p b
+                    ansible_connection      | local
                     ansible_ssh_common_args | -J 'open
                     ansible_ssh_common_args | -J
                     """)
@@ -135,6 +140,26 @@ class ImportCommandTest {
         assertThat(session.exitCode()).isEqualTo(1);
         assertThat(session.err()).contains("Add by hand").doesNotContain("planted");
         assertThat(output).doesNotExist();
+    }
+
+    @Test
+    void aHostKeepsTheSshConfigWithWhichAnsibleReachesIt() throws IOException {
+        Path own = Files.writeString(output.resolveSibling("own"), "HostName right.example.org\n");
+        Path other = Files.writeString(output.resolveSibling("other"), "HostName wrong.example.org\n");
+
+        Session session = piped(Map.of("ansible_ssh_common_args", "-F " + own), "--ssh-config=" + other);
+
+        assertThat(cluster().nodes().get(0).address()).isEqualTo("right.example.org");
+        assertThat(session.out()).contains("Not carried over: --ssh-config");
+    }
+
+    @Test
+    void pointsToFactsAndRefusesOneThatNoHostHas() {
+        Session typo = piped(Map.of("rack", "a"), "--fact=rakc");
+
+        assertThat(typo.exitCode()).isEqualTo(2);
+        assertThat(typo.err()).contains("Did you mean rack?");
+        assertThat(piped(Map.of("rack", "a")).out()).contains("--fact");
     }
 
     @Test
