@@ -155,7 +155,7 @@ final class KeyscanCommand implements Callable<Integer> {
         }
         Table table = new Table("HOST", "TYPE", "FINGERPRINT", "FILE");
         keys.forEach(key -> table.row(
-                key.name() + (key.isJumpHost() ? " (jump host)" : ""),
+                key.server(),
                 key.key().type(),
                 key.key().fingerprint(),
                 key.file()));

@@ -12,7 +12,9 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Node;
+import io.quiesce.inventory.PowerControl;
 import io.quiesce.plan.Finding;
+import io.quiesce.power.ManagementHosts;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
 import io.quiesce.secrets.SecretMask;
@@ -26,28 +28,27 @@ import java.util.stream.Collectors;
 final class NodeProber {
 
     private static final Duration DEADLINE = Duration.ofSeconds(30);
+    private static final Command USER_ID = Command.read("user-id", "id -u", DEADLINE);
 
     private final CommandRunner withoutSudo;
     private final CommandRunner asConfigured;
+    private final ManagementHosts managementHosts;
 
     /** The login is tried without sudo first, so that the faults of the two can be told apart. */
-    NodeProber(CommandRunner withoutSudo, CommandRunner asConfigured) {
+    NodeProber(CommandRunner withoutSudo, CommandRunner asConfigured, ManagementHosts managementHosts) {
         this.withoutSudo = withoutSudo;
         this.asConfigured = asConfigured;
+        this.managementHosts = managementHosts;
     }
 
     NodeHealth probe(Target target, Node node) {
-        CommandResult id = userId(withoutSudo, target);
+        CommandResult id = withoutSudo.run(target, USER_ID);
         Probe login = login(id);
         boolean isIn = login.status() == Status.OK;
         Probe sudo = isIn ? sudo(target, node, id) : Probe.UNKNOWN;
         boolean throughSudo = node.ssh().sudo() && sudo.status() == Status.OK;
         Probe tools = isIn ? tools(target, throughSudo ? asConfigured : withoutSudo) : Probe.UNKNOWN;
         return new NodeHealth(target.cluster(), target.node(), login, sudo, tools, bmc(target, node, isIn));
-    }
-
-    private static CommandResult userId(CommandRunner runner, Target target) {
-        return runner.run(target, Command.read("user-id", "id -u", DEADLINE));
     }
 
     private static boolean isRoot(CommandResult id) {
@@ -72,13 +73,14 @@ final class NodeProber {
                             "commands do not run as root, which a shutdown or a reboot needs",
                             "Set sudo: true.");
         }
-        CommandResult id = userId(asConfigured, target);
+        CommandResult id = asConfigured.run(target, USER_ID);
         if (isRoot(id)) {
             return Probe.OK;
         }
-        return failed(
-                id instanceof Exited exited && exited.ok() ? "sudo does not lead to root" : why(id),
-                "Give %s sudo without a password.".formatted(node.ssh().user()));
+        String user = node.ssh().user();
+        return id instanceof Exited exited && exited.ok()
+                ? failed("sudo does not lead to root", "Let the sudo of %s run commands as root.".formatted(user))
+                : failed(why(id), "Give %s sudo without a password.".formatted(user));
     }
 
     private static Probe tools(Target target, CommandRunner runner) {
@@ -98,13 +100,23 @@ final class NodeProber {
         if (!node.canShowItsPower()) {
             return Probe.NONE;
         }
+        String besides = "its certificate";
+        if (node.power().orElse(null) instanceof PowerControl.Ipmi ipmi) {
+            Probe login = ipmi.through()
+                    .map(host -> login(managementHosts.run(host, node.ssh(), USER_ID)))
+                    .orElse(Probe.OK);
+            if (login.status() != Status.OK) {
+                return login;
+            }
+            besides = "that ipmitool is installed";
+        }
         PowerState state = new Power(asConfigured).read(target);
         if (state instanceof PowerState.PowerUnknown unknown) {
             return failed(
                     unknown.why(),
                     unknown.loginRefused()
                             ? "Check the BMC's user and password."
-                            : "Check the BMC's address, and the way to it.");
+                            : "Check the BMC's address, the way to it, and %s.".formatted(besides));
         }
         return answers && state instanceof PowerState.Off
                 ? failed(

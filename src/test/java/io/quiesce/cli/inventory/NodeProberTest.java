@@ -83,6 +83,14 @@ class NodeProberTest {
     }
 
     @Test
+    void aSudoThatWorksButGivesNoRootIsNotAMatterOfPasswords() {
+        Probe sudo = probe(new Host(printed("1000"), ALL_TOOLS, printed("on"))).sudo();
+
+        assertThat(sudo.status()).isEqualTo(FAILED);
+        assertThat(sudo.remedy()).contains("root").doesNotContain("password");
+    }
+
+    @Test
     void aBmcMustAnswerAndMustNotContradictItsNode() {
         assertThat(probe(new Host(ROOT, ALL_TOOLS, printed("off"))).bmc().remedy())
                 .contains("another machine");
@@ -100,7 +108,7 @@ class NodeProberTest {
     }
 
     private NodeHealth probe(Host host) {
-        return new NodeProber(host, host).probe(new Target("c", "n"), node);
+        return new NodeProber(host, host, (management, like, command) -> host.id()).probe(new Target("c", "n"), node);
     }
 
     private static CommandResult printed(String text) {
