@@ -62,7 +62,9 @@ class KeyscanIT {
                           stack: hosts
                           nodes: [{ name: a, address: "127.0.0.1:%d" }, { name: b, address: "127.0.0.1:%d" }]
                     """
-                            .formatted(servers.startUnknown("a").port(), servers.startUnknown("b").port());
+                            .formatted(
+                                    servers.startUnknown("a").port(),
+                                    servers.startUnknown("b").port());
             String inventory = "--inventory=" + Files.writeString(folder.resolve("inventory.yml"), text);
 
             Session scan = Session.typing("yes\n", "inventory", "keyscan", inventory);

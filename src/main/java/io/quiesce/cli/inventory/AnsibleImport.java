@@ -90,7 +90,8 @@ final class AnsibleImport {
             if (earlier != null) {
                 throw new NotPortable("it is in both %s and %s, and went to the first".formatted(earlier, group));
             }
-            String connection = variables.text("ansible_connection").orElse("ssh").replace("ansible.builtin.", "");
+            String connection =
+                    variables.text("ansible_connection").orElse("ssh").replace("ansible.builtin.", "");
             if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {
                 throw new NotPortable("Ansible runs on it, and needs no SSH to reach it");
             }

@@ -35,7 +35,8 @@ record ConnectionCheck(List<String> warnings, List<NodeHealth> nodes) {
                         SshSettings.DEFAULTS);
                 SshCommandRunner shells = new SshCommandRunner(inventory, SshSettings.DEFAULTS)) {
             PowerControls neverSwitching = new PowerControls(System.getenv(), shells::runOn, () -> false);
-            NodeProber prober = new NodeProber(plain, new PoweredRunner(shells, inventory, neverSwitching), shells::runOn);
+            NodeProber prober =
+                    new NodeProber(plain, new PoweredRunner(shells, inventory, neverSwitching), shells::runOn);
             return new ConnectionCheck(
                     warnings, List.copyOf(AllNodes.each(nodes, prober::probe).values()));
         }

@@ -154,11 +154,7 @@ final class KeyscanCommand implements Callable<Integer> {
             return keys;
         }
         Table table = new Table("HOST", "TYPE", "FINGERPRINT", "FILE");
-        keys.forEach(key -> table.row(
-                key.server(),
-                key.key().type(),
-                key.key().fingerprint(),
-                key.file()));
+        keys.forEach(key -> table.row(key.server(), key.key().type(), key.key().fingerprint(), key.file()));
         console.table(table);
         List<HostKeyScan.Unknown> named = keys.stream()
                 .filter(key -> accepted.contains(key.key().fingerprint()))

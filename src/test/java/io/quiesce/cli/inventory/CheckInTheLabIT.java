@@ -25,7 +25,9 @@ class CheckInTheLabIT {
             String sound = Files.readString(inventory);
             Path wrong = Files.writeString(folder.resolve("wrong"), "planted");
 
-            assertThat(bmcs(inventory, 0)).extracting(bmc -> text(bmc, "status")).containsOnly("OK");
+            assertThat(bmcs(inventory, 0))
+                    .extracting(bmc -> text(bmc, "status"))
+                    .containsOnly("OK");
 
             Files.writeString(inventory, sound.replaceAll("password-file: [^,}\n]+", "password-file: " + wrong));
             assertThat(bmcs(inventory, 1))
