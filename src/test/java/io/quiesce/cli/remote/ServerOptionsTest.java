@@ -32,6 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerOptionsTest {
@@ -106,6 +107,19 @@ class ServerOptionsTest {
 
         assertThat(session.exitCode()).isEqualTo(Exit.USAGE);
         assertThat(session.err()).contains("address").doesNotContain("hunter2");
+    }
+
+    /** Opening sends nothing. */
+    @ParameterizedTest
+    @CsvSource({"http://quiesce.invalid, true", "https://quiesce.invalid, false", "http://localhost:8080, false"})
+    void aLoginInClearTextGetsAWarning(String url, boolean warns) {
+        Session session =
+                Session.capture(Map.of("QUIESCE_SERVER", url, "QUIESCE_TOKEN", "qsc_1"), "", false, console -> {
+                    new ServerOptions().open(console);
+                    return Exit.OK;
+                });
+
+        assertThat(session.err().contains("no TLS")).isEqualTo(warns);
     }
 
     @Test
