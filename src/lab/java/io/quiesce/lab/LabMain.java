@@ -11,6 +11,8 @@ import org.springframework.boot.autoconfigure.http.HttpMessageConvertersAutoConf
 import org.springframework.boot.autoconfigure.web.servlet.DispatcherServletAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.ServletWebServerFactoryAutoConfiguration;
 import org.springframework.boot.autoconfigure.web.servlet.WebMvcAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
@@ -23,6 +25,8 @@ public final class LabMain {
 
     /** @return has the {@link Lab} as a bean; closing it ends the lab */
     public static ConfigurableApplicationContext start(Path directory, LabOptions options, int port) {
+        // until Spring has set up the log, the libraries would write every detail to standard output
+        LoggingSystem.get(LabMain.class.getClassLoader()).setLogLevel(LoggingSystem.ROOT_LOGGER_NAME, LogLevel.WARN);
         Lab lab = Lab.start(directory, options);
         try {
             SpringApplication application = new SpringApplication(Web.class);
