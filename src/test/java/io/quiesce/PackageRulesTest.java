@@ -149,7 +149,7 @@ class PackageRulesTest {
                         "how far a series has come is told from its child runs, whatever they do"),
                 new Knowledge(
                         "execution",
-                        List.of("command", "inventory", "lease", "plan", "secrets", "transcript"),
+                        List.of("command", "inventory", "lease", "plan", "transcript"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",

@@ -1,5 +1,5 @@
 /**
- * Hashes, JSON, background threads and durations in words.
+ * Hashes, JSON, background threads, durations in words, and the masking of secrets.
  *
  * <p>Every package may use these, so this package depends only on the JDK and Jackson.
  */

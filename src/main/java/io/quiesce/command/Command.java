@@ -125,7 +125,7 @@ public record Command(
         return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets);
     }
 
-    /** The same command in the node's own locale: for a line that a user wrote and whose output is not parsed. */
+    /** Like {@link #fromUser}, and in the node's own locale: for a line whose output is not parsed. */
     public Command inHostLocale() {
         return new Command(id, line, input, kind, deadline, true, script, true, secrets);
     }

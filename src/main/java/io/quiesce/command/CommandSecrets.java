@@ -31,9 +31,6 @@ public record CommandSecrets(
 
     public static final String PREFIX = "QUIESCE_SECRET_";
 
-    /** Stands in place of a secret in output. */
-    public static final String MASKED = "[masked]";
-
     private static final Pattern VARIABLE = Pattern.compile(PREFIX + "([A-Za-z][A-Za-z0-9_]*)");
 
     // 126 is no answer of the command. The read fails unless the whole line has arrived.

@@ -1,5 +1,6 @@
 package io.quiesce.command;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
@@ -25,6 +26,11 @@ public sealed interface Reading<T> {
      * @param result how the command ended; whether an act may be sent again follows from it
      */
     record NotRead<T>(String why, CommandResult result) implements Reading<T> {
+
+        /** The reason often quotes standard output, which reaches a parser unmasked. */
+        public NotRead {
+            why = SecretMask.KNOWN.hide(why);
+        }
 
         /** Whether the command could not be sent to the node, for a reason that may be temporary. */
         public boolean isSilence() {

@@ -1,5 +1,7 @@
 package io.quiesce.command;
 
+import io.quiesce.basics.SecretMask;
+
 /** A program answered in a form that we do not know. It is never read as "nothing" or "zero". */
 public final class Unreadable extends RuntimeException {
 
@@ -11,7 +13,7 @@ public final class Unreadable extends RuntimeException {
      * @param expected what would have been understood
      */
     public Unreadable(String what, String line, String expected) {
-        super("%s printed '%s', expected %s".formatted(what, excerpt(line), expected));
+        super("%s printed '%s', expected %s".formatted(what, excerpt(SecretMask.KNOWN.hide(line)), expected));
     }
 
     private static String excerpt(String line) {

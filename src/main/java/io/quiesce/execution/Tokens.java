@@ -1,5 +1,6 @@
 package io.quiesce.execution;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.database.TransientErrors;
 import io.quiesce.execution.engines.WorkSettings;
@@ -104,7 +105,7 @@ final class Tokens {
 
     /** Marks the work as stuck, with an incident. Returns false if it has left that state or another engine runs it. */
     boolean markStuck(WorkItem item, WorkState from, Throwable problem) {
-        String text = problem.getMessage() == null ? problem.toString() : problem.getMessage();
+        String text = SecretMask.KNOWN.hide(problem.getMessage() == null ? problem.toString() : problem.getMessage());
         AtomicBoolean stuck = new AtomicBoolean();
         commitWithRetries(() -> {
             String waiting = item.activityInstanceId();

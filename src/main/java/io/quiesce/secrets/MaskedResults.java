@@ -1,5 +1,6 @@
 package io.quiesce.secrets;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;

@@ -1,5 +1,6 @@
 package io.quiesce.secrets;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;

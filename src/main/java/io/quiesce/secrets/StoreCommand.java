@@ -1,5 +1,6 @@
 package io.quiesce.secrets;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.basics.Durations;
 import io.quiesce.inventory.SecretSource.SecretCommand;

@@ -1,5 +1,5 @@
 /**
- * Fetches secrets from where the inventory names them, hands them to commands, and masks them in text.
+ * Fetches secrets from where the inventory names them, hands them to commands, and masks them in the results.
  *
  * <p>The package needs no Spring, so the command line uses it too.
  *

@@ -1,5 +1,6 @@
 package io.quiesce.ssh;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -20,7 +21,7 @@ record ActLaunch(Command command, boolean sudo) {
     // a shutdown command waits one second before the host accepts or refuses it
     private static final Duration WAIT_FOR_LAST_ACT = Duration.ofMillis(2500);
     private static final Output WITHHELD = Output.of(
-            CommandSecrets.MASKED
+            SecretMask.MASKED
                     + " The output is withheld: the command got a secret that this server does not have, and so cannot mask.\n");
 
     /** @param forgottenIds the acts whose directories the launch removes first */

@@ -5,7 +5,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.EncoderBase;
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationContextInitializer;

@@ -1,6 +1,6 @@
 package io.quiesce.transcript;
 
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;

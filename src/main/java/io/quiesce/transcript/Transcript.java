@@ -8,7 +8,7 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;

@@ -2,12 +2,32 @@ package io.quiesce.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.command.Reading.Read;
 import org.junit.jupiter.api.Test;
 
 class ReadingTest {
+
+    /** Plans and check results quote the reason, and a built-in command's standard output arrives unmasked. */
+    @Test
+    void theReasonHoldsNoSecret() {
+        SecretMask.KNOWN.add("zq-in-a-reason");
+        Exited refused = new Exited(1, Output.of("no login with zq-in-a-reason\n"), Output.EMPTY);
+
+        assertThat(new NotRead<String>(Reading.endingText(refused), refused).why())
+                .isEqualTo("exit code 1: no login with [masked]");
+    }
+
+    @Test
+    void theExcerptOfAnUnknownLineDoesNotEndInHalfASecret() {
+        SecretMask.KNOWN.add("zq-across-the-cut");
+
+        assertThat(new Unreadable("a probe", "x".repeat(290) + "zq-across-the-cut", "a number"))
+                .hasMessageContaining("x[masked]")
+                .hasMessageNotContaining("zq-");
+    }
 
     @Test
     void anAnswerOfWhichOnlyTheBeginningWasKeptIsNotRead() {

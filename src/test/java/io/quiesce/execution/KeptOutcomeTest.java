@@ -3,6 +3,7 @@ package io.quiesce.execution;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.SecretMask;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.api.Failure;
@@ -27,6 +28,15 @@ class KeptOutcomeTest {
         assertThat(KeptOutcome.read(Json.write(KeptOutcome.of(new Outcome.Done(Map.of(), Map.of()), unclear)))
                         .failure())
                 .isEqualTo(unclear);
+    }
+
+    @Test
+    void maskingChangesOnlyWhatAFailureQuotes() {
+        SecretMask.KNOWN.add("zq-quoted");
+        Failure full = failure.withUnclear(List.of("y")).withSilent(List.of("x", "y")).withNotDown(List.of("n1"));
+
+        assertThat(full.withCommand("login", "bad zq-quoted").adding("Not zq-quoted.").masked())
+                .isEqualTo(full.withCommand("login", "bad [masked]").adding("Not [masked]."));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.inventory.SecretSource.SecretFile;

@@ -8,7 +8,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

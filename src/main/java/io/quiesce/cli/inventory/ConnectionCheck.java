@@ -7,7 +7,7 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
 import io.quiesce.secrets.SecretFetcher;
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import io.quiesce.secrets.SecretProblem;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;

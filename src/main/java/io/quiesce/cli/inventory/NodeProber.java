@@ -17,7 +17,7 @@ import io.quiesce.plan.Finding;
 import io.quiesce.power.ManagementHosts;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import io.quiesce.steps.hosts.HostTools;
 import java.time.Duration;
 import java.util.List;

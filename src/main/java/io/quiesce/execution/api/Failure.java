@@ -1,6 +1,6 @@
 package io.quiesce.execution.api;
 
-import io.quiesce.secrets.SecretMask;
+import io.quiesce.basics.SecretMask;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package io.quiesce.steps.command;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandSecrets;
 import java.util.List;
@@ -33,7 +34,7 @@ record ExpectedResult(Set<Integer> exitCodes, boolean raises, AnswerForm answer,
         if (values.stream().anyMatch(value -> value.indexOf(NOT_UTF_8) >= 0)) {
             throw new IllegalArgumentException("its answer is not UTF-8, so a later command would get another text");
         }
-        if (values.stream().anyMatch(value -> value.contains(CommandSecrets.MASKED))) {
+        if (values.stream().anyMatch(value -> value.contains(SecretMask.MASKED))) {
             throw new IllegalArgumentException("its answer may hold a secret and is masked, so it cannot be kept");
         }
         int length = String.join(" ", values).length();

@@ -1,4 +1,4 @@
-package io.quiesce.secrets;
+package io.quiesce.basics;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

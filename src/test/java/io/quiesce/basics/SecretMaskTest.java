@@ -1,4 +1,4 @@
-package io.quiesce.secrets;
+package io.quiesce.basics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,13 +1,12 @@
-package io.quiesce.secrets;
+package io.quiesce.basics;
 
-import io.quiesce.command.CommandSecrets;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Replaces secrets in text by {@value CommandSecrets#MASKED}. Thread-safe.
+ * Replaces secrets in text by {@value #MASKED}. Thread-safe.
  *
  * <p>White space, quotes and backslashes are ignored in both secret and text. So a secret is found when it is wrapped
  * over lines, or quoted for JSON or a shell any number of times. The text keeps its line breaks.
@@ -18,7 +17,13 @@ public final class SecretMask {
     public static final SecretMask KNOWN = new SecretMask();
 
     /** A shorter value, such as {@code admin}, occurs in ordinary text. Masking it there would give it away. */
-    static final int MIN_LENGTH = 6;
+    public static final int MIN_LENGTH = 6;
+
+    /** Stands in place of a secret. */
+    public static final String MASKED = "[masked]";
+
+    /** Four times the longest secret, to allow for its encoding. */
+    private static final int MAX_LENGTH_AT_CUT = 64 * 1024;
 
     private static final int MIN_LENGTH_AT_CUT = 3;
     private static final int BITS_PER_CHARACTER = 10;
@@ -52,7 +57,7 @@ public final class SecretMask {
         values.add(value);
     }
 
-    static boolean isLongEnough(String value) {
+    public static boolean isLongEnough(String value) {
         return bare(value).length() >= MIN_LENGTH;
     }
 
@@ -65,7 +70,7 @@ public final class SecretMask {
         BitSet hidden = find(text);
         int longest = 0;
         String bare =
-                forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - 4 * SecretFetcher.MAX_BYTES)));
+                forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - MAX_LENGTH_AT_CUT)));
         for (Set<String> alike : forms.values()) {
             for (String form : alike) {
                 longest = Math.max(longest, overlap(bare, form));
@@ -140,7 +145,7 @@ public final class SecretMask {
             }
             masked.append(text, end, begin);
             end = hidden.nextClearBit(from);
-            masked.append(text.substring(begin, end).replaceAll("[^\r\n]+", CommandSecrets.MASKED));
+            masked.append(text.substring(begin, end).replaceAll("[^\r\n]+", MASKED));
         }
         return masked.append(text, end, text.length()).toString();
     }
