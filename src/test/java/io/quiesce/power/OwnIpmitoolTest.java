@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.function.BooleanSupplier;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.TimedOut;
@@ -159,6 +160,31 @@ class OwnIpmitoolTest {
                 .contains("ipmitool cannot be started on the host that runs Quiesce");
     }
 
+    @Test
+    void takesThePasswordFromACommand() {
+        assertThat(poweredBy("printf 's3cret\\nlogin: adm\\n'", () -> true).on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(ipmitool.calls()).singleElement().asString().doesNotContain("s3cret");
+    }
+
+    @Test
+    void sendsNothingIfTheStoreFails() {
+        assertThat(poweredBy("exit 2", () -> true).on(N1)).isEqualTo(new Switched.NotSent("the password command ended with exit code 2"));
+        assertThat(ipmitool.calls()).isEmpty();
+    }
+
+    @Test
+    void sendsNothingIfAnotherEngineTookOverWhileTheStoreWasAsked() {
+        poweredBy("touch asked; echo s3cret", () -> !Files.exists(folder.resolve("asked"))).forceOff(N1);
+
+        assertThat(folder.resolve("asked")).exists();
+        assertThat(ipmitool.calls()).isEmpty();
+    }
+
+    private Power poweredBy(String passwordCommand, BooleanSupplier mayAct) {
+        SecretSource source = new SecretSource.SecretCommand(passwordCommand, folder);
+        return new Power(runner(source, Map.of(), ipmitool.program(), mayAct));
+    }
+
     private boolean isAlive(String file) {
         List<String> pid = ipmitool.lines(file);
         return ProcessHandle.of(Long.parseLong(pid.get(0)))
@@ -171,22 +197,24 @@ class OwnIpmitoolTest {
     }
 
     private static CommandRunner runner(String password, Path program) {
+        Map<String, String> environment = Map.of("BMC", password, "OTHER_BMC", "0ther");
+        return runner(new SecretSource.SecretVariable("BMC"), environment, program, () -> true);
+    }
+
+    private static CommandRunner runner(SecretSource password, Map<String, String> environment, Path program, BooleanSupplier mayAct) {
         Ipmi control = new Ipmi(
                 "10.1.1.1",
-                "adm",
-                new SecretSource.SecretVariable("BMC"),
-                3,
+                "adm", password, 3,
                 IpmiPrivilege.ADMINISTRATOR,
                 Optional.empty());
         PowerControls controls = new PowerControls(
-                Map.of("BMC", password, "OTHER_BMC", "0ther"),
+environment,
                 (host, like, command) -> {
                     throw new AssertionError("no management host was meant");
                 },
                 PLENTY,
                 PLENTY,
-                program.toString(),
-                () -> true);
+                program.toString(), mayAct);
         return new PoweredRunner(new ScriptedCommandRunner(), Nodes.with(control), controls);
     }
 }

@@ -193,6 +193,27 @@ class PowerControlsTest {
     }
 
     @Test
+    void takesThePasswordFromACommandAndReusesIt() throws IOException {
+        controller.answers(SYSTEMS + "/1", "{\"PowerState\": \"On\"}");
+        Redfish control = new Redfish(
+                controller.url(),
+                "admin",
+                new SecretSource.SecretCommand("cat pw", folder),
+                Optional.of("1"),
+                Optional.empty(),
+                RedfishLogin.BASIC);
+
+        assertThat(whyUnknown(reading(control).get())).contains("the password command ended with exit code 1");
+        assertThat(controller.asked).isEmpty();
+
+        Files.writeString(folder.resolve("pw"), "s3cret\nlogin: admin\n");
+        Supplier<PowerState> reading = reading(control);
+        assertThat(reading.get()).isEqualTo(new On());
+        Files.delete(folder.resolve("pw"));
+        assertThat(reading.get()).isEqualTo(new On());
+    }
+
+    @Test
     void followsARedirectThatAddsATrailingSlash() {
         controller.redirects(SYSTEMS + "/1", SYSTEMS + "/1/").answers(SYSTEMS + "/1/", "{\"PowerState\": \"On\"}");
 

@@ -44,4 +44,9 @@ class KeptAnswerTest {
         assertThatThrownBy(() -> kept("lines", "Bonn\n" + latin1)).hasMessageContaining("not UTF-8");
         assertThat(kept("text", "Köln")).containsExactly("Köln");
     }
+
+    @Test
+    void anAnswerWithAMaskedPartIsRefused() {
+        assertThatThrownBy(() -> kept("lines", "vol1\nvol-[masked]")).hasMessageContaining("is masked");
+    }
 }
