@@ -69,8 +69,7 @@ public final class SecretMask {
     public String hideInCut(String text) {
         BitSet hidden = find(text);
         int longest = 0;
-        String bare =
-                forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - MAX_LENGTH_AT_CUT)));
+        String bare = forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - MAX_LENGTH_AT_CUT)));
         for (Set<String> alike : forms.values()) {
             for (String form : alike) {
                 longest = Math.max(longest, overlap(bare, form));

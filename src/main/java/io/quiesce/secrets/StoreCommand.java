@@ -1,8 +1,8 @@
 package io.quiesce.secrets;
 
-import io.quiesce.basics.SecretMask;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.basics.Durations;
+import io.quiesce.basics.SecretMask;
 import io.quiesce.inventory.SecretSource.SecretCommand;
 import io.quiesce.secrets.SecretUnavailable.Fault;
 import java.io.File;

@@ -8,7 +8,6 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.CommandResult.TimedOut;
-import io.quiesce.command.CommandSecrets;
 import io.quiesce.command.Output;
 import java.time.Duration;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
@@ -8,7 +9,6 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.TimedOut;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.basics.SecretMask;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;

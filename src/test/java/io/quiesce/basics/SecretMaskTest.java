@@ -3,7 +3,6 @@ package io.quiesce.basics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.Json;
 import io.quiesce.command.CommandLine;
 import java.net.URLEncoder;
 import java.util.Base64;

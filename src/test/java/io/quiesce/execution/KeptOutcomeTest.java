@@ -3,9 +3,9 @@ package io.quiesce.execution;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.basics.SecretMask;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
+import io.quiesce.basics.SecretMask;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import java.util.List;
@@ -33,9 +33,12 @@ class KeptOutcomeTest {
     @Test
     void maskingChangesOnlyWhatAFailureQuotes() {
         SecretMask.KNOWN.add("zq-quoted");
-        Failure full = failure.withUnclear(List.of("y")).withSilent(List.of("x", "y")).withNotDown(List.of("n1"));
+        Failure full =
+                failure.withUnclear(List.of("y")).withSilent(List.of("x", "y")).withNotDown(List.of("n1"));
 
-        assertThat(full.withCommand("login", "bad zq-quoted").adding("Not zq-quoted.").masked())
+        assertThat(full.withCommand("login", "bad zq-quoted")
+                        .adding("Not zq-quoted.")
+                        .masked())
                 .isEqualTo(full.withCommand("login", "bad [masked]").adding("Not [masked]."));
     }
 

@@ -6,7 +6,6 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.function.BooleanSupplier;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.TimedOut;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -162,19 +162,22 @@ class OwnIpmitoolTest {
 
     @Test
     void takesThePasswordFromACommand() {
-        assertThat(poweredBy("printf 's3cret\\nlogin: adm\\n'", () -> true).on(N1)).isEqualTo(new SwitchAccepted());
+        assertThat(poweredBy("printf 's3cret\\nlogin: adm\\n'", () -> true).on(N1))
+                .isEqualTo(new SwitchAccepted());
         assertThat(ipmitool.calls()).singleElement().asString().doesNotContain("s3cret");
     }
 
     @Test
     void sendsNothingIfTheStoreFails() {
-        assertThat(poweredBy("exit 2", () -> true).on(N1)).isEqualTo(new Switched.NotSent("the password command ended with exit code 2"));
+        assertThat(poweredBy("exit 2", () -> true).on(N1))
+                .isEqualTo(new Switched.NotSent("the password command ended with exit code 2"));
         assertThat(ipmitool.calls()).isEmpty();
     }
 
     @Test
     void sendsNothingIfAnotherEngineTookOverWhileTheStoreWasAsked() {
-        poweredBy("touch asked; echo s3cret", () -> !Files.exists(folder.resolve("asked"))).forceOff(N1);
+        poweredBy("touch asked; echo s3cret", () -> !Files.exists(folder.resolve("asked")))
+                .forceOff(N1);
 
         assertThat(folder.resolve("asked")).exists();
         assertThat(ipmitool.calls()).isEmpty();
@@ -201,20 +204,18 @@ class OwnIpmitoolTest {
         return runner(new SecretSource.SecretVariable("BMC"), environment, program, () -> true);
     }
 
-    private static CommandRunner runner(SecretSource password, Map<String, String> environment, Path program, BooleanSupplier mayAct) {
-        Ipmi control = new Ipmi(
-                "10.1.1.1",
-                "adm", password, 3,
-                IpmiPrivilege.ADMINISTRATOR,
-                Optional.empty());
+    private static CommandRunner runner(
+            SecretSource password, Map<String, String> environment, Path program, BooleanSupplier mayAct) {
+        Ipmi control = new Ipmi("10.1.1.1", "adm", password, 3, IpmiPrivilege.ADMINISTRATOR, Optional.empty());
         PowerControls controls = new PowerControls(
-environment,
+                environment,
                 (host, like, command) -> {
                     throw new AssertionError("no management host was meant");
                 },
                 PLENTY,
                 PLENTY,
-                program.toString(), mayAct);
+                program.toString(),
+                mayAct);
         return new PoweredRunner(new ScriptedCommandRunner(), Nodes.with(control), controls);
     }
 }

@@ -2,13 +2,13 @@ package io.quiesce.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import io.quiesce.basics.SecretMask;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.quiesce.cli.inventory;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -7,7 +8,6 @@ import io.quiesce.inventory.SshAccess;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PoweredRunner;
 import io.quiesce.secrets.SecretFetcher;
-import io.quiesce.basics.SecretMask;
 import io.quiesce.secrets.SecretProblem;
 import io.quiesce.ssh.SshCommandRunner;
 import io.quiesce.ssh.SshSettings;

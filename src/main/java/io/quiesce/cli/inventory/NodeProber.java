@@ -1,5 +1,6 @@
 package io.quiesce.cli.inventory;
 
+import io.quiesce.basics.SecretMask;
 import io.quiesce.cli.inventory.NodeHealth.Probe;
 import io.quiesce.cli.inventory.NodeHealth.Status;
 import io.quiesce.command.Command;
@@ -17,7 +18,6 @@ import io.quiesce.plan.Finding;
 import io.quiesce.power.ManagementHosts;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
-import io.quiesce.basics.SecretMask;
 import io.quiesce.steps.hosts.HostTools;
 import java.time.Duration;
 import java.util.List;

@@ -2,7 +2,6 @@ package io.quiesce.steps.command;
 
 import io.quiesce.basics.SecretMask;
 import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -106,7 +106,9 @@ class VxvmSecretStoriesIT extends Story<ScriptedVxvm> {
 
         StoryRun.Question failure = start(LEAVE, NODE).approve().failsAt("Task_HaltOtherApplications");
 
-        assertThat(failure.shows("failure").toString()).contains("no login with [masked]").doesNotContain(PRINTED);
+        assertThat(failure.shows("failure").toString())
+                .contains("no login with [masked]")
+                .doesNotContain(PRINTED);
     }
 
     @Test
