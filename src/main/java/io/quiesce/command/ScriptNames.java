@@ -12,7 +12,9 @@ public final class ScriptNames {
     public static final String FOLDER = "scripts/";
 
     private static final Pattern FIRST_WORD = Pattern.compile("\\s*+(" + FOLDER + "[^\\s;&|<>]*+)");
-    private static final Pattern MENTION = Pattern.compile("(?<![\\w./-])" + FOLDER + "[\\w./-]++");
+
+    /** Begins with the literal text, which a search finds much faster than a look behind. */
+    private static final Pattern MENTION = Pattern.compile(FOLDER + "(?<![\\w./-]" + FOLDER + ")[\\w./-]++");
 
     private ScriptNames() {}
 

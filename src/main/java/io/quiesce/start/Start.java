@@ -17,6 +17,9 @@ public final class Start {
     /** @param application the class whose package is the root of Spring's component scan */
     public static void run(Class<?> application, String... args) {
         WorkingFolder.fault().map(CommandFailure::fault).ifPresent(Start::refuse);
+        if (args.length > 0 && args[0].equals("lint")) {
+            QuickJvm.run(args).ifPresent(System::exit);
+        }
         if (Commands.areCalledBy(args)) {
             if (!Commands.isLab(args)) {
                 // without Spring, the libraries would log every detail to standard output

@@ -22,9 +22,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 
 /**
  * What a server would say about a folder that it watches.
@@ -37,25 +43,52 @@ record FolderLint(List<String> runbooks, List<Violation> violations, List<Folder
 
     /** @param inventory if it is empty, every stack is taken to exist, and selections of nodes are not looked up */
     static FolderLint of(Path folder, Optional<Inventory> inventory) throws IOException {
-        CompletableFuture<StepCatalogue> steps = CompletableFuture.supplyAsync(StepCatalogue::ofProduct);
-        FolderFiles files = FolderFiles.in(folder);
+        // not the common pool: its threads have a class loader that does not see into the jar
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+        try {
+            return of(folder, inventory, threads);
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private static FolderLint of(Path folder, Optional<Inventory> inventory, Executor threads) throws IOException {
+        CompletableFuture<StepCatalogue> steps = CompletableFuture.supplyAsync(StepCatalogue::ofProduct, threads);
         ShippedFiles shipped = ShippedFiles.inJar();
+        steps.thenAcceptAsync(catalogue -> warmUp(catalogue, shipped), threads);
+        FolderFiles files = FolderFiles.in(folder);
         FolderRunbooks found = shipped.completing(files);
         List<Runbook> runbooks =
                 found.runbooks().stream().map(FolderRunbook::runbook).toList();
         List<String> ids = runbooks.stream().map(Runbook::id).sorted().toList();
 
-        Inventory nodes = inventory.orElseGet(() -> new Inventory(List.of()));
-        KnownRunbooks known = new KnownRunbooks(BuiltInStacks.supports(), inventory.orElseGet(() -> withStacksOf(ids)));
-        DryDeployment deployment =
-                new DryDeployment(new DeploymentCheck(new RunbookRules(steps.join(), nodes, known), shipped), nodes);
-        List<Violation> violations = runbooks.parallelStream()
-                .flatMap(runbook -> deployment.violations(runbook).stream())
+        DryDeployment deployment = deployment(steps.join(), shipped, inventory, ids);
+        List<CompletableFuture<List<Violation>>> checks = runbooks.stream()
+                .map(runbook -> CompletableFuture.supplyAsync(() -> deployment.violations(runbook), threads))
+                .toList();
+        List<Violation> violations = checks.stream()
+                .flatMap(check -> check.join().stream())
                 .map(violation -> located(violation, files))
                 .distinct()
                 .sorted(Comparator.comparing(Violation::file))
                 .toList();
         return new FolderLint(ids, violations, found.faults());
+    }
+
+    private static DryDeployment deployment(
+            StepCatalogue steps, ShippedFiles shipped, Optional<Inventory> inventory, List<String> ids) {
+        Inventory nodes = inventory.orElseGet(() -> new Inventory(List.of()));
+        KnownRunbooks known = new KnownRunbooks(BuiltInStacks.supports(), inventory.orElseGet(() -> withStacksOf(ids)));
+        return new DryDeployment(new DeploymentCheck(new RunbookRules(steps, nodes, known), shipped), nodes);
+    }
+
+    /** Loading the rules and the parsers takes as long as reading the folder, so another core does it meanwhile. */
+    private static void warmUp(StepCatalogue steps, ShippedFiles shipped) {
+        Map<String, String> diagrams = new HashMap<>(shipped.readDiagrams().texts());
+        diagrams.keySet().retainAll(Set.of("hosts-shutdown.bpmn"));
+        DryDeployment deployment = deployment(steps, shipped, Optional.empty(), List.of());
+        Runbook.among(diagrams, shipped.readForms().texts(), Map.of()).forEach(deployment::violations);
     }
 
     /** Returns an inventory with an empty cluster or site for the first word of each id. */

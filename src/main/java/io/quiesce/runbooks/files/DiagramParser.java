@@ -6,7 +6,7 @@ import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.impl.BpmnParser;
 import org.camunda.bpm.model.xml.instance.DomDocument;
 
-/** The parser of Camunda's model API, with a {@link BpmnSchema} that is compiled once. Thread-safe. */
+/** The parser of Camunda's model API, with a {@link BpmnSchema} that is compiled once. */
 final class DiagramParser extends BpmnParser {
 
     private static final Schema SCHEMA = BpmnSchema.compile(BpmnModelConstants.BPMN_20_SCHEMA_LOCATION);
@@ -19,6 +19,11 @@ final class DiagramParser extends BpmnParser {
         factory.setAttribute("http://java.sun.com/xml/jaxp/properties/schemaLanguage", null);
         factory.setValidating(false);
         factory.setSchema(SCHEMA);
+    }
+
+    @Override
+    protected Schema createSchema(String location, ClassLoader loader) {
+        return SCHEMA;
     }
 
     @Override

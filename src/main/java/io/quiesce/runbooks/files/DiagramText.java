@@ -34,7 +34,8 @@ public final class DiagramText {
     private static final Pattern DOCUMENT_TYPE =
             Pattern.compile("\\A(?:\\s++|<\\?.*?(?:\\?>|\\z)|<!--.*?(?:-->|\\z))*+<!DOCTYPE", Pattern.DOTALL);
 
-    private static final DiagramParser PARSER = new DiagramParser();
+    /** A parser reads one file at a time. */
+    private static final ThreadLocal<DiagramParser> PARSER = ThreadLocal.withInitial(DiagramParser::new);
 
     private DiagramText() {}
 
@@ -78,7 +79,7 @@ public final class DiagramText {
 
     /** Parses a diagram. Throws {@link org.camunda.bpm.model.xml.ModelException} if the text is not BPMN. */
     public static BpmnModelInstance read(String text) {
-        return PARSER.parseModelFromStream(
-                new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
+        return PARSER.get()
+                .parseModelFromStream(new ByteArrayInputStream(forParser(text).getBytes(StandardCharsets.UTF_8)));
     }
 }

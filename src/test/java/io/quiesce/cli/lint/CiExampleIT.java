@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ class CiExampleIT {
 
     @TempDir
     private Path repository;
+
+    private final Map<String, String> environment = new HashMap<>();
 
     private record Job(int exitCode, String log) {}
 
@@ -56,6 +59,16 @@ class CiExampleIT {
         try (Stream<Path> files = Files.list(repository)) {
             assertThat(files).hasSize(2);
         }
+    }
+
+    /** From three processors on, the JDK runs tasks in a shared pool whose class loader does not see into the jar. */
+    @Test
+    void passesOnALargerMachine() throws Exception {
+        environment.put("JDK_JAVA_OPTIONS", "-XX:ActiveProcessorCount=8");
+
+        Job job = job();
+
+        assertThat(job.exitCode()).as(job.log()).isZero();
     }
 
     @Test
@@ -97,6 +110,7 @@ class CiExampleIT {
                         "PATH",
                         Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH"));
         shell.environment().put("QUIESCE_JAR", System.getProperty("packagedJar"));
+        shell.environment().putAll(environment);
         Process process = shell.start();
         String log = new String(process.getInputStream().readAllBytes());
         return new Job(process.waitFor(), log);
