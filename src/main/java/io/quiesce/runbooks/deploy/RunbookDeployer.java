@@ -3,6 +3,7 @@ package io.quiesce.runbooks.deploy;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.StacksWithoutRunbook;
 import io.quiesce.runbooks.folder.FolderRefusal;
+import io.quiesce.runbooks.folder.ParsedProcesses;
 import io.quiesce.runbooks.folder.ProcessFiles;
 import io.quiesce.runbooks.folder.Runbook;
 import io.quiesce.runbooks.folder.RunbookFiles;
@@ -85,12 +86,13 @@ public final class RunbookDeployer implements SmartLifecycle {
         RunbookFiles diagrams = shipped.readDiagrams();
         RunbookFiles forms = shipped.readForms();
         RunbookFiles scripts = shipped.readScripts();
-        ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder());
+        ParsedProcesses parsed = new ParsedProcesses();
+        ProcessFiles processes = ProcessFiles.among(diagrams.texts(), shipped.folder(), parsed);
         List<FolderRefusal> refused = new ArrayList<>(diagrams.faults());
         refused.addAll(forms.faults());
         refused.addAll(scripts.faults());
         refused.addAll(processes.faults());
-        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts());
+        List<Runbook> all = Runbook.among(processes.diagrams(), forms.texts(), scripts.texts(), parsed);
         if (all.isEmpty() && refused.isEmpty()) {
             throw new IllegalStateException(
                     "there is no runbook in " + shipped.folder().toAbsolutePath());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.camunda.bpm.model.bpmn.instance.Process;
 
 /** Parses each diagram once, however often it is asked for. Not thread-safe. */
-final class ParsedProcesses {
+public final class ParsedProcesses {
 
     private final Map<String, Optional<Process>> byText = new HashMap<>();
 

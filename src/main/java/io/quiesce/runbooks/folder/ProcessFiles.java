@@ -25,11 +25,7 @@ public record ProcessFiles(Map<String, String> diagrams, Set<String> processes, 
     }
 
     /** @param diagrams the XML of each diagram, by file name */
-    public static ProcessFiles among(Map<String, String> diagrams, Path folder) {
-        return among(diagrams, folder, new ParsedProcesses());
-    }
-
-    static ProcessFiles among(Map<String, String> diagrams, Path folder, ParsedProcesses parsed) {
+    public static ProcessFiles among(Map<String, String> diagrams, Path folder, ParsedProcesses parsed) {
         Map<String, Set<String>> filesOf = new TreeMap<>();
         diagrams.forEach(
                 (file, text) -> parsed.idIn(text).ifPresent(id -> filesOf.computeIfAbsent(id, any -> new TreeSet<>())

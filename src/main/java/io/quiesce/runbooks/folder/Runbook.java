@@ -50,7 +50,7 @@ public record Runbook(
         return among(diagrams, forms, scripts, new ParsedProcesses());
     }
 
-    static List<Runbook> among(
+    public static List<Runbook> among(
             Map<String, String> diagrams,
             Map<String, String> forms,
             Map<String, String> scripts,

@@ -17,7 +17,8 @@ class ProcessFilesTest {
 
     @Test
     void takeTheFileThatIsNamedAfterTheProcessAndNameItsCopy() {
-        ProcessFiles files = ProcessFiles.among(Map.of("night.bpmn", NIGHT, "try.bpmn", NIGHT), FOLDER);
+        ProcessFiles files =
+                ProcessFiles.among(Map.of("night.bpmn", NIGHT, "try.bpmn", NIGHT), FOLDER, new ParsedProcesses());
 
         assertThat(files.diagrams()).containsOnlyKeys("night.bpmn");
         assertThat(files.faults())
@@ -30,7 +31,8 @@ class ProcessFilesTest {
 
     @Test
     void takeNoneIfNoFileIsNamedAfterTheProcess() {
-        ProcessFiles files = ProcessFiles.among(Map.of("a.bpmn", NIGHT, "b.bpmn", NIGHT), FOLDER);
+        ProcessFiles files =
+                ProcessFiles.among(Map.of("a.bpmn", NIGHT, "b.bpmn", NIGHT), FOLDER, new ParsedProcesses());
 
         assertThat(files.diagrams()).isEmpty();
         assertThat(files.processes()).containsExactly("night");
@@ -39,7 +41,8 @@ class ProcessFilesTest {
 
     @Test
     void keepAnUnreadableDiagramForTheDeploymentCheck() {
-        assertThat(ProcessFiles.among(Map.of("x.bpmn", "<bpmn"), FOLDER).diagrams())
+        assertThat(ProcessFiles.among(Map.of("x.bpmn", "<bpmn"), FOLDER, new ParsedProcesses())
+                        .diagrams())
                 .containsOnlyKeys("x.bpmn");
     }
 }
