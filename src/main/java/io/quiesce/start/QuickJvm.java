@@ -28,6 +28,7 @@ final class QuickJvm {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-Xms512m",
                 "-jar",
                 jar));
         line.addAll(List.of(args));
