@@ -43,6 +43,11 @@ spring:
     baseline-on-migrate: true
     baseline-version: "0"
 
+quiesce:
+  audit:
+    # systemd sets this variable for the service of the Debian package
+    file: ${LOGS_DIRECTORY:data}/audit.log
+
 management:
   endpoints:
     web:

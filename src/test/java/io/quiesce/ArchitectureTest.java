@@ -145,6 +145,7 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.quiesce..")
                 .and()
                 .resideOutsideOfPackages(
+                        "io.quiesce.audit..",
                         "io.quiesce.access.tokens..",
                         "io.quiesce.database..",
                         "io.quiesce.transcript..",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +71,8 @@ class DatabaseTest {
                             + " taken_at timestamp(3) with time zone, remaining bigint, total bigint, unit varchar,"
                             + " rest text, sentence text)")
                     .update();
-            Transcript transcript = new Transcript(jdbc, new DataSourceTransactionManager(source), Clock.systemUTC());
+            Transcript transcript =
+                    TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(source), Clock.systemUTC());
             // both instants are 02:30 in Berlin
             Instant summer = Instant.parse("2025-10-26T00:30:00Z");
             Instant winter = Instant.parse("2025-10-26T01:30:00Z");

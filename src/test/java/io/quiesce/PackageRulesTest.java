@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -114,8 +115,13 @@ class PackageRulesTest {
                         List.of(JACKSON),
                         "switching power is a verb on a node, whoever asks for it"),
                 new Knowledge(
+                        "audit",
+                        List.of(),
+                        List.of(JACKSON, "org.slf4j..", "org.springframework.."),
+                        "every source writes to it, so it knows none of them"),
+                new Knowledge(
                         "transcript",
-                        List.of("command", "plan", "secrets"),
+                        List.of("audit", "command", "plan", "secrets"),
                         List.of(
                                 JACKSON,
                                 "org.flywaydb.core.api..",
@@ -381,6 +387,9 @@ class PackageRulesTest {
         }
         if (knowledge.ours().contains("execution") || knowledge.of().equals("execution")) {
             allowed.add("io.quiesce.database");
+        }
+        if (knowledge.of().equals("access") || !Collections.disjoint(knowledge.ours(), Set.of("lease", "transcript"))) {
+            allowed.add("io.quiesce.audit");
         }
 
         ArchRule rule = classes()

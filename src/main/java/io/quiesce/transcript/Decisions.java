@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Json;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
@@ -31,10 +32,12 @@ public final class Decisions {
 
     private final JdbcClient jdbc;
     private final Clock clock;
+    private final AuditLog audit;
 
-    public Decisions(JdbcClient jdbc, Clock clock) {
+    public Decisions(JdbcClient jdbc, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
         this.clock = clock;
+        this.audit = audit;
     }
 
     /** Records an answer in the caller's transaction, so it is stored only if it takes effect. */

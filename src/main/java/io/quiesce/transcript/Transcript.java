@@ -1,5 +1,6 @@
 package io.quiesce.transcript;
 
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
@@ -78,8 +79,9 @@ public final class Transcript {
     private final LastAnswers answers = new LastAnswers();
     private final Fence fence;
     private final ScriptTexts scripts;
+    private final AuditLog audit;
 
-    public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock) {
+    public Transcript(JdbcClient jdbc, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
         this.atOnce = new TransactionTemplate(transactions);
         this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
@@ -87,6 +89,7 @@ public final class Transcript {
         this.words = new RunWords(jdbc);
         this.fence = new Fence(transactions);
         this.scripts = new ScriptTexts(jdbc, atOnce);
+        this.audit = audit;
     }
 
     /**
@@ -145,6 +148,8 @@ public final class Transcript {
             }
             long number = insertLine(origin, target, command, stopPrefix, script);
             CommandWords.queue(jdbc, number);
+            HostChanges.of(jdbc, origin, target, command, number, stopPrefix != null)
+                    .ifPresent(audit::record);
             return OptionalLong.of(number);
         });
         return Objects.requireNonNull(line, "a transcript line was not written");
@@ -318,7 +323,7 @@ public final class Transcript {
     public void recordDecision(
             String runId, String taskId, String task, String person, String choice, String comment, String shown) {
         AnsweredTask where = new AnsweredTask(runId, runId, taskId, task, Question.CUSTOM);
-        new Decisions(jdbc, clock)
+        new Decisions(jdbc, clock, audit)
                 .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
     }
 

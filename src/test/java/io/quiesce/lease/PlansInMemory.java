@@ -2,6 +2,7 @@ package io.quiesce.lease;
 
 import io.quiesce.transcript.TestRows;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -26,6 +27,7 @@ public final class PlansInMemory {
     }
 
     static Transcript transcript(DataSource database, Clock clock) {
-        return new Transcript(JdbcClient.create(database), new DataSourceTransactionManager(database), clock);
+        return TranscriptsInMemory.transcript(
+                JdbcClient.create(database), new DataSourceTransactionManager(database), clock);
     }
 }

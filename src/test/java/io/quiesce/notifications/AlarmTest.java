@@ -11,7 +11,7 @@ import io.quiesce.notifications.channels.Receivers;
 import io.quiesce.notifications.channels.ReceiversTest;
 import io.quiesce.notifications.message.NoticeChannel;
 import io.quiesce.notifications.message.NoticeStage;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -89,8 +89,10 @@ class AlarmTest {
     private Alarm atHour(int hour) {
         Clock clock = Clock.fixed(THREE.plus(Duration.ofHours(hour)), ZoneOffset.UTC);
         Receivers receivers = ReceiversTest.receivers(SETTINGS);
-        Outbox outbox =
-                new Outbox(rows, receivers, new Transcript(jdbc, new DataSourceTransactionManager(database), clock));
+        Outbox outbox = new Outbox(
+                rows,
+                receivers,
+                TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock));
         return new Alarm(
                 new MatterRows(jdbc),
                 new AlarmRows(jdbc),

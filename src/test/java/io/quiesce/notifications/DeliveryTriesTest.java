@@ -18,7 +18,7 @@ import io.quiesce.notifications.message.NoticeKind;
 import io.quiesce.notifications.message.NoticeRoute;
 import io.quiesce.notifications.message.NoticeStage;
 import io.quiesce.notifications.message.Notices;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -197,7 +197,7 @@ class DeliveryTriesTest {
         return new DeliveryTries(
                 rows,
                 new NotificationSender(ReceiversTest.receivers(settings), mails, bound, clock),
-                new Transcript(jdbc, transactions, clock),
+                TranscriptsInMemory.transcript(jdbc, transactions, clock),
                 bound,
                 new Binder().bindOrCreate("quiesce.work", WorkSettings.class),
                 new TransactionTemplate(transactions),

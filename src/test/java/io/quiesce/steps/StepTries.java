@@ -12,6 +12,7 @@ import io.quiesce.execution.api.StepServices;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public final class StepTries {
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
-            new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
     private final Instant since = Instant.now().minusSeconds(1);
     private final String runId;
     private final CommandRunner hosts;

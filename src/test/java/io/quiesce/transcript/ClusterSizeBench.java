@@ -96,7 +96,7 @@ class ClusterSizeBench {
         TestRows.migrate(database, "latest");
         JdbcClient jdbc = JdbcClient.create(database);
         DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
-        Transcript transcript = new Transcript(jdbc, transactions, Clock.systemUTC());
+        Transcript transcript = TranscriptsInMemory.transcript(jdbc, transactions, Clock.systemUTC());
         CommandWords words = new CommandWords(jdbc, transactions);
         double heapBefore = heap();
         long cpuBefore = cpu();

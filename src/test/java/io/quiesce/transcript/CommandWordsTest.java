@@ -27,7 +27,7 @@ class CommandWordsTest {
             new ScriptedCommandRunner().when("df").prints("/mnt/brick_a 87%\n");
 
     private void send(String run, String node, String line) {
-        new Transcript(jdbc, transactions, Clock.systemUTC())
+        TranscriptsInMemory.transcript(jdbc, transactions, Clock.systemUTC())
                 .runner(nodes, new Origin(run, "work-1", "Task_Look", "olga"), () -> true)
                 .run(new Target("ovs-lab", node), Command.read("look", line, Duration.ofSeconds(5)));
     }

@@ -22,7 +22,9 @@ class DebtsTest {
         DataSource database = emptyDatabase();
         new ResourceDatabasePopulator(new ClassPathResource("db/migration/V18__debts.sql")).execute(database);
         JdbcClient jdbc = JdbcClient.create(database);
-        return new Debts(jdbc, new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()));
+        return new Debts(
+                jdbc,
+                TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()));
     }
 
     @Test

@@ -31,7 +31,7 @@ class DecisionsTest {
 
     private final DataSource database = database();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final Decisions decisions = new Decisions(jdbc, Clock.systemUTC());
+    private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final ForceToConfirm toConfirm = new ForceToConfirm(jdbc);
 
     DataSource database() {

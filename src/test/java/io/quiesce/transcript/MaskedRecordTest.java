@@ -28,7 +28,7 @@ class MaskedRecordTest {
     private final DataSource database = TestRows.migratedDatabase();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
-    private final Transcript transcript = new Transcript(jdbc, transactions, Clock.systemUTC());
+    private final Transcript transcript = TranscriptsInMemory.transcript(jdbc, transactions, Clock.systemUTC());
 
     @BeforeAll
     static void fetch() {

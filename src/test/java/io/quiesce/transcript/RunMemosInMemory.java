@@ -16,6 +16,6 @@ public final class RunMemosInMemory {
         DataSource database = migratedDatabase();
         JdbcClient jdbc = JdbcClient.create(database);
         DataSourceTransactionManager transactions = new DataSourceTransactionManager(database);
-        return new RunMemos(jdbc, transactions, clock, new Transcript(jdbc, transactions, clock));
+        return new RunMemos(jdbc, transactions, clock, TranscriptsInMemory.transcript(jdbc, transactions, clock));
     }
 }

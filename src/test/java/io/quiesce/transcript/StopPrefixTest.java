@@ -19,7 +19,7 @@ class StopPrefixTest {
     private final DataSource database = empty();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
-            new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
 
     DataSource empty() {
         return TestRows.emptyDatabase();

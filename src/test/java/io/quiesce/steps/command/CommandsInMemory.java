@@ -16,6 +16,7 @@ import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.transcript.TranscribingRunner;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -49,8 +50,8 @@ final class CommandsInMemory {
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
     private final Transcript transcript =
-            new Transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
-    private final Decisions decisions = new Decisions(jdbc, Clock.systemUTC());
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC());
+    private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final RunValues values = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
 
     CommandsInMemory() {

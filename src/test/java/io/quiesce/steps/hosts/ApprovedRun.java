@@ -32,6 +32,7 @@ import io.quiesce.steps.survey.SurveyedDiagram;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunMemosInMemory;
+import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -64,7 +65,8 @@ public final class ApprovedRun {
     public final DrainSettings settings =
             new DrainSettings(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1));
     public final Inventory inventory = inventory();
-    public final Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+    public final Decisions decisions =
+            TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
     public final ChosenNodes nodes = new ChosenNodes(decisions);
     public final RunValues records = new RunValues(RunMemosInMemory.at(Clock.systemUTC()), kept.leases());
     public final PresenceProbe presenceProbe = new PresenceProbe(fanOut, inventory, (target, presence) -> {});

@@ -18,7 +18,7 @@ import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.steps.hosts.MachineFindings;
 import io.quiesce.steps.plan.PlanFixtures.StopPlan;
-import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,8 @@ class RenewOldPlanTest {
             0,
             Instant.EPOCH,
             new ScriptedCommandRunner(),
-            ServicesForSteps.of(new Transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
+            ServicesForSteps.of(
+                    TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), clock), clock));
 
     /** The acts that the diagram itself defines. */
     private DrawnPlan drawn = PlanFixtures.NOTHING_DRAWN;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.TestRows;
+import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import java.time.Clock;
 import java.util.Optional;
@@ -49,7 +50,7 @@ class ReleasedDecisionsTest {
 
     private Decisions upgraded() {
         TestRows.migrate(database, "latest");
-        return new Decisions(jdbc, Clock.systemUTC());
+        return TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     }
 
     private static Set<String> covered(Decisions decisions, String choice) {

@@ -19,6 +19,7 @@ import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanFixtures;
 import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -44,7 +45,7 @@ class DestroyVirtualMachinesTest {
 
     private final DataSource database = PlansInMemory.database();
     private final JdbcClient jdbc = JdbcClient.create(database);
-    private final Decisions decisions = new Decisions(jdbc, Clock.systemUTC());
+    private final Decisions decisions = TranscriptsInMemory.decisions(jdbc, Clock.systemUTC());
     private final Plans plans = PlansInMemory.plans(database, Clock.systemUTC());
     private final ControllersInMemory locks = new ControllersInMemory();
     private final ApprovedPlan approved = new ApprovedPlan(

@@ -9,6 +9,7 @@ import io.quiesce.lease.PlansInMemory;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -28,7 +29,8 @@ class GuestsOfPlanTest {
     @ParameterizedTest
     @CsvSource({"askVirtualMachinesToStop, false", "runCommand, true", "beginFlush, true"})
     void onlyASkipAtAStepForGuestsExemptsTheGuestsOfANode(String skippedStep, boolean isAsked) {
-        Decisions decisions = new Decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
+        Decisions decisions =
+                TranscriptsInMemory.decisions(JdbcClient.create(PlansInMemory.database()), Clock.systemUTC());
         AnsweredTask task = new AnsweredTask("run", "run", "task", "Task_ResolveFailure", Question.RESOLVE_FAILURE);
         DecisionScope scope = new DecisionScope(skippedStep, Set.of("e1"));
         decisions.record(new Answer(task, "olga", "skip", "", "{}", scope, Optional.empty()));

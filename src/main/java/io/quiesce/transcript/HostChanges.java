@@ -1,0 +1,72 @@
+package io.quiesce.transcript;
+
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.command.Command;
+import io.quiesce.command.Target;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/**
+ * Words the audit events of commands that change a host. An event names its command by number and never quotes it,
+ * because a line may hold a value from a form or from a host's output.
+ */
+final class HostChanges {
+
+    private static final Set<String> POWER_READS = Set.of("power state", "power uuid");
+
+    private HostChanges() {}
+
+    /**
+     * Returns empty for a read, and for a line that only collects the result of a change.
+     *
+     * @param number the command's line in the transcript
+     */
+    static Optional<AuditEvent> of(
+            JdbcClient jdbc, Origin origin, Target target, Command command, long number, boolean isStop) {
+        boolean isChange = command.kind().isAct()
+                ? !collects(jdbc, command, number)
+                : isStop || (command.kind() == Command.Kind.POWER && !POWER_READS.contains(command.line()));
+        if (!isChange) {
+            return Optional.empty();
+        }
+        String text = isStop ? "Ended the processes that the run had left" : text(origin, target, command);
+        return Optional.of(AuditEvent.of(AuditKind.HOST_CHANGED, origin.person(), text)
+                .withRun(origin.runId())
+                .withCluster(target.cluster())
+                .withNode(target.node())
+                .with("command", number)
+                .with("step", origin.step())
+                .with(
+                        "script",
+                        command.script().map(call -> call.script().name()).orElse("")));
+    }
+
+    /** A change is sent again under its id until it has exited. A long one exits with 0 while it is running. */
+    private static boolean collects(JdbcClient jdbc, Command command, long number) {
+        String sql =
+                """
+                select outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0) from command
+                where command_id = ? and no < ? and (outcome is null or outcome <> 'not started')
+                order by no desc fetch first 1 rows only""";
+        return jdbc.sql(sql)
+                .params(command.id(), number)
+                .query(Boolean.class)
+                .optional()
+                .orElse(false);
+    }
+
+    private static String text(Origin origin, Target target, Command command) {
+        if (command.kind() == Command.Kind.POWER) {
+            return "Sent '%s' to the BMC".formatted(command.line());
+        }
+        if (command.script().isPresent()) {
+            String sentence = command.script().get().script().sentence().replaceFirst("\\.$", "");
+            return sentence.isEmpty() ? "Ran " + command.script().get().script().name() : sentence;
+        }
+        String prefix = origin.prefix(target.node());
+        String name = command.id().startsWith(prefix) ? command.id().substring(prefix.length()) : command.id();
+        return "Sent '%s' in the step %s".formatted(name, origin.step());
+    }
+}
