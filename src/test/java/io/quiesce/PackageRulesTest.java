@@ -146,6 +146,16 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "who holds a cluster depends on which runs exist and on nothing that a run does"),
                 new Knowledge(
+                        "approval",
+                        List.of("audit", "inventory", "lease", "plan"),
+                        List.of(
+                                "org.springframework.boot.context.properties..",
+                                "org.springframework.dao..",
+                                "org.springframework.jdbc..",
+                                "org.springframework.stereotype..",
+                                "org.springframework.transaction.."),
+                        "its rules are the same at every door, so it knows none"),
+                new Knowledge(
                         "series",
                         List.of("lease", "plan", "transcript"),
                         List.of(
@@ -169,6 +179,7 @@ class PackageRulesTest {
                 new Knowledge(
                         "steps",
                         List.of(
+                                "approval",
                                 "command",
                                 "hosts",
                                 "inventory",
@@ -217,7 +228,7 @@ class PackageRulesTest {
                         "a stack knows itself and no other"),
                 new Knowledge(
                         "runbooks",
-                        List.of("command", "inventory", "lease", "plan", "transcript", "execution"),
+                        List.of("approval", "command", "inventory", "lease", "plan", "transcript", "execution"),
                         List.of(
                                 "org.camunda..",
                                 "org.joda.time..",
@@ -254,6 +265,7 @@ class PackageRulesTest {
                 new Knowledge(
                         "powerfailure",
                         List.of(
+                                "approval",
                                 "command",
                                 "inventory",
                                 "lease",
@@ -312,7 +324,7 @@ class PackageRulesTest {
                         "it starts only runs that can change nothing, and knows no step"),
                 new Knowledge(
                         "access",
-                        List.of("api"),
+                        List.of("approval", "api"),
                         List.of(
                                 "io.swagger.v3.oas.annotations..",
                                 "org.camunda..",

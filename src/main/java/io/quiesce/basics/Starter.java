@@ -12,6 +12,9 @@ public final class Starter {
     /** Starts the status run that follows a run. */
     public static final String QUIESCE = "Quiesce itself";
 
+    /** The group in which Quiesce acts for a reported power failure. No real group can have a space either. */
+    public static final String POWER_FAILURE = "a power failure";
+
     private Starter() {}
 
     public static boolean isAutomatic(String name) {

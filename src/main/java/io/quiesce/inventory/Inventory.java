@@ -1,6 +1,7 @@
 package io.quiesce.inventory;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,12 +15,17 @@ import java.util.stream.Stream;
  */
 public final class Inventory {
 
-    /** What an inventory holds at one moment. */
-    public record Entries(List<Cluster> clusters, List<Site> sites) {
+    /**
+     * What an inventory holds at one moment.
+     *
+     * @param approvals by the name of a cluster or site. They stand apart, because they change under a lock too
+     */
+    public record Entries(List<Cluster> clusters, List<Site> sites, Map<String, ApprovalKeys> approvals) {
 
         public Entries {
             clusters = List.copyOf(clusters);
             sites = List.copyOf(sites);
+            approvals = Map.copyOf(approvals);
         }
     }
 
@@ -27,10 +33,13 @@ public final class Inventory {
     private final Consumer<Runnable> listeners;
 
     /** An inventory that never changes. */
+    public Inventory(Entries fixed) {
+        this(() -> fixed, listener -> {});
+    }
+
+    /** An inventory without approval rules that never changes. */
     public Inventory(List<Cluster> clusters, List<Site> sites) {
-        Entries fixed = new Entries(clusters, sites);
-        this.entries = () -> fixed;
-        this.listeners = listener -> {};
+        this(new Entries(clusters, sites, Map.of()));
     }
 
     /** An inventory without sites that never changes. */

@@ -167,13 +167,17 @@ public final class Leases {
      * @throws IllegalStateException if the run is neither
      */
     public Lease ofRun(String runId) {
-        return ofRunIfAny(runId)
-                .or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
-                        .param(runId)
-                        .query(Leases::read)
-                        .optional())
+        return ofAnyRun(runId)
                 .orElseThrow(() -> new IllegalStateException(
                         "the run %s holds no lease, so it may not act on any cluster".formatted(runId)));
+    }
+
+    /** Like {@link #ofRun}, but returns empty where that throws. */
+    public Optional<Lease> ofAnyRun(String runId) {
+        return ofRunIfAny(runId).or(() -> jdbc.sql("select * from read_only_run where root_id = ?")
+                .param(runId)
+                .query(Leases::read)
+                .optional());
     }
 
     /** Returns empty unless the run holds the cluster lock. */

@@ -1,5 +1,6 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.basics.Starter;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class OnBehalf {
 
     /** Acts with operator rights under the login that reported a power failure, which may be a power supply's. */
     <T> T ofOperator(String person, Supplier<T> act) {
-        return new Respondent(person, List.of(OPERATOR)).acts(identity, act);
+        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE)).acts(identity, act);
     }
 
     void ofOperator(String person, Runnable act) {

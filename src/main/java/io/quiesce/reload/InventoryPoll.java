@@ -107,6 +107,7 @@ public final class InventoryPoll {
         for (Site site : entries.sites()) {
             byName.put(site.name(), site);
         }
+        entries.approvals().forEach((name, keys) -> byName.merge(name, keys, List::of));
         return byName;
     }
 

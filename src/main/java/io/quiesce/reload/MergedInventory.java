@@ -1,12 +1,14 @@
 package io.quiesce.reload;
 
 import io.quiesce.inventory.Address;
+import io.quiesce.inventory.ApprovalKeys;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Site;
 import io.quiesce.inventory.yaml.InventoryVersion;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +20,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The file's inventory, with the locked clusters and sites as their runs know them. Immutable. */
+/**
+ * The file's inventory, with the locked clusters and sites as their runs know them. Their approval rules follow the
+ * file, as long as it has them. Immutable.
+ */
 final class MergedInventory {
 
     private final InventoryVersion file;
@@ -55,12 +60,18 @@ final class MergedInventory {
         Map<String, Site> sites = new LinkedHashMap<>();
         file.inventory().clusters().forEach(cluster -> clusters.put(cluster.name(), cluster));
         file.inventory().sites().forEach(site -> sites.put(site.name(), site));
+        Map<String, ApprovalKeys> approvals =
+                new HashMap<>(file.inventory().entries().approvals());
         kept.forEach((name, version) -> {
             Inventory old = version.inventory();
+            if (file.inventory().clusterOrSite(name).isEmpty()) {
+                approvals.put(name, old.entries().approvals().getOrDefault(name, ApprovalKeys.NONE));
+            }
             old.cluster(name).ifPresentOrElse(cluster -> clusters.put(name, cluster), () -> clusters.remove(name));
             old.site(name).ifPresentOrElse(site -> sites.put(name, site), () -> sites.remove(name));
         });
-        return new Inventory(List.copyOf(clusters.values()), List.copyOf(sites.values()));
+        return new Inventory(
+                new Inventory.Entries(List.copyOf(clusters.values()), List.copyOf(sites.values()), approvals));
     }
 
     Inventory inventory() {

@@ -38,7 +38,8 @@ final class NodeLogins {
         List<Cluster> clusters = inventory.clusters().stream()
                 .map(cluster -> restored(cluster, logins))
                 .toList();
-        return new Inventory(clusters, inventory.sites());
+        return new Inventory(new Inventory.Entries(
+                clusters, inventory.sites(), inventory.entries().approvals()));
     }
 
     private static Cluster restored(Cluster cluster, Map<List<String>, Login> logins) {

@@ -16,6 +16,7 @@ final class SettingNames {
                     address forms inventory logins-file processes reconcile-every reset-admin runbooks runbooks-every zone
                     lab lab-database lab-directory lab-pace
                     audit.file
+                    approval.abort approval.answer approval.second-person approval.start
                     drain.down-within drain.look-every drain.stuck-after
                     notices.answer-within notices.back-off notices.from notices.no-proxy notices.proxy notices.remind-after
                     notices.groups.GROUP.deputy notices.groups.GROUP.mail

@@ -10,6 +10,7 @@ import io.quiesce.inventory.Node;
 import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.Schedule;
+import io.quiesce.inventory.Site;
 import io.quiesce.inventory.Stack;
 import io.quiesce.inventory.VPool;
 import io.quiesce.inventory.yaml.Grammar.HostAndPort;
@@ -39,7 +40,18 @@ final class InventoryReader {
     static final String UNREAD = "unread";
 
     private static final String[] CLUSTER_KEYS = {
-        "name", "stack", "ssh", "nodes", "vpools", "applications", "facts", "schedule", "reboot", "battery", "secrets"
+        "name",
+        "stack",
+        "ssh",
+        "nodes",
+        "vpools",
+        "applications",
+        "facts",
+        "schedule",
+        "reboot",
+        "battery",
+        "secrets",
+        "approval"
     };
     private static final String[] NODE_KEYS = {
         "name", "address", "roles", "power", "ssh", "user", "port", "identity", "sudo", "facts", "reboot"
@@ -48,6 +60,7 @@ final class InventoryReader {
     private final Grammar grammar;
     private final PowerReader power;
     private final SshRoutes routes;
+    private final ApprovalReader approvals = new ApprovalReader();
     private final List<String> builtInStacks;
     private final Map<String, Stack> stacks = new LinkedHashMap<>();
     private final Map<String, String> pathsByAddress = new HashMap<>();
@@ -73,7 +86,8 @@ final class InventoryReader {
         }
         List<Cluster> read =
                 clusters.stream().map(at -> cluster(at, ssh, names)).toList();
-        return new Inventory(read, new SiteReader(read, names).read(quiesce));
+        List<Site> sites = new SiteReader(read, names, approvals).read(quiesce);
+        return new Inventory(new Inventory.Entries(read, sites, approvals.all()));
     }
 
     /** Counts a cluster's nodes without reading them, and records no fault. A cluster without any counts as one. */
@@ -85,6 +99,7 @@ final class InventoryReader {
     private Cluster cluster(Branch at, SshLevel above, Map<String, String> names) {
         Fields fields = at.fields(CLUSTER_KEYS);
         String name = name(fields, "cluster", names);
+        approvals.read(name, fields);
         Optional<Stack> stack = fields.require("stack", expectedStack()).flatMap(this::stack);
         SshLevel ssh = ssh(fields).over(above);
 

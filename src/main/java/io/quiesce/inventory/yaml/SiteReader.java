@@ -20,11 +20,13 @@ final class SiteReader {
 
     private final List<Cluster> clusters;
     private final Map<String, String> takenNames;
+    private final ApprovalReader approvals;
 
     /** @param takenNames the path of each cluster, by its name */
-    SiteReader(List<Cluster> clusters, Map<String, String> takenNames) {
+    SiteReader(List<Cluster> clusters, Map<String, String> takenNames, ApprovalReader approvals) {
         this.clusters = clusters;
         this.takenNames = takenNames;
+        this.approvals = approvals;
     }
 
     List<Site> read(Fields quiesce) {
@@ -42,8 +44,9 @@ final class SiteReader {
     }
 
     private Site site(Branch at) {
-        Fields fields = at.fields("name", "tiers", "schedule", "battery");
+        Fields fields = at.fields("name", "tiers", "schedule", "battery", "approval");
         String name = InventoryReader.name(fields, "site", takenNames);
+        approvals.read(name, fields);
         String expected = "a list of tiers, such as [[apps], [ceph-east, ceph-west]]";
         Set<String> listed = new HashSet<>();
         List<List<String>> tiers = fields.require("tiers", expected).stream()

@@ -128,7 +128,6 @@ public final class WatchedInventory {
     }
 
     private static InventoryVersion version(String text, Inventory.Entries entries) {
-        return new InventoryVersion(
-                UUID.randomUUID().toString(), text, new Inventory(entries.clusters(), entries.sites()));
+        return new InventoryVersion(UUID.randomUUID().toString(), text, new Inventory(entries));
     }
 }
