@@ -324,7 +324,7 @@ class PackageRulesTest {
                         "it starts only runs that can change nothing, and knows no step"),
                 new Knowledge(
                         "access",
-                        List.of("approval", "api"),
+                        List.of("approval", "api", "inventory", "secrets"),
                         List.of(
                                 "io.swagger.v3.oas.annotations..",
                                 "org.camunda..",

@@ -2,6 +2,7 @@ package io.quiesce.cli.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quiesce.basics.CaFile;
 import io.quiesce.cli.CommandFailure;
 import io.quiesce.cli.Console;
 import java.io.IOException;
@@ -12,13 +13,9 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -122,20 +119,8 @@ final class ServerOptions {
     }
 
     private static SSLContext trusting(String file) {
-        try (InputStream in = Files.newInputStream(Path.of(file))) {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("ca-" + store.size(), each);
-            }
-            if (store.size() == 0) {
-                throw new GeneralSecurityException("the file is empty");
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+        try {
+            return CaFile.context(Path.of(file));
         } catch (IOException e) {
             throw CommandFailure.usage("The CA file " + file + " is missing or cannot be read.");
         } catch (GeneralSecurityException e) {
