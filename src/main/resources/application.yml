@@ -110,6 +110,7 @@ camunda:
         history-time-to-live: P180D
         # people have logins such as jane.doe and jane@example.org
         user-resource-whitelist-pattern: "[a-zA-Z0-9][a-zA-Z0-9._@+-]*"
+        group-resource-whitelist-pattern: "[a-zA-Z0-9][a-zA-Z0-9._-]*"
         # a variable can name the Java class of its value, and to build an object is to run code of that class: java.lang and the usual
         # collections are built, nothing else
         deserialization-type-validation-enabled: true

@@ -146,6 +146,7 @@ class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackages(
                         "io.quiesce.audit..",
+                        "io.quiesce.access.directory..",
                         "io.quiesce.access.tokens..",
                         "io.quiesce.database..",
                         "io.quiesce.transcript..",

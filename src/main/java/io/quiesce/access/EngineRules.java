@@ -47,6 +47,11 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
         return interceptors;
     }
 
+    static boolean isAdministrator(Authentication person) {
+        List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
+        return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
+    }
+
     private static final class DeployersMayOnlyRead extends DefaultAuthorizationProvider {
 
         @Override
@@ -80,11 +85,6 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
                 }
             }
             return next.execute(command);
-        }
-
-        private static boolean isAdministrator(Authentication person) {
-            List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
-            return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.quiesce.access;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,7 +82,8 @@ public final class LoginThrottle {
      * @throws TooManyLogins without a check, if too many attempts are already waiting
      */
     boolean accept(String login, String address, BooleanSupplier password) {
-        int slot = Math.floorMod(login.hashCode(), SLOTS);
+        // a directory accepts a name in any case, and with spaces around it
+        int slot = Math.floorMod(login.strip().toLowerCase(Locale.ROOT).hashCode(), SLOTS);
         WrongStreak before = wrong.getOrDefault(slot, new WrongStreak(0, nanos.getAsLong()));
         Duration due = before.isForgotten(nanos.getAsLong()) ? Duration.ZERO : pauseAfter(before.times());
         if (!due.isZero()) {

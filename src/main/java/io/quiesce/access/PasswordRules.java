@@ -1,76 +1,189 @@
 package io.quiesce.access;
 
-import java.time.Duration;
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.LoginEvents.Door;
+import io.quiesce.access.directory.OneIdentity;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Optional;
 import org.camunda.bpm.engine.BadUserRequestException;
+import org.camunda.bpm.engine.authorization.Permission;
 import org.camunda.bpm.engine.authorization.Permissions;
+import org.camunda.bpm.engine.authorization.Resource;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.camunda.bpm.engine.identity.User;
+import org.camunda.bpm.engine.identity.UserQuery;
 import org.camunda.bpm.engine.impl.IdentityServiceImpl;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.identity.IdentityOperationResult;
 import org.camunda.bpm.engine.impl.identity.PasswordPolicyLengthRuleImpl;
 import org.camunda.bpm.engine.impl.identity.WritableIdentityProvider;
 import org.camunda.bpm.engine.impl.identity.db.DbIdentityServiceProvider;
+import org.camunda.bpm.engine.impl.identity.db.DbUserQueryImpl;
 import org.camunda.bpm.engine.impl.interceptor.Session;
 import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
 import org.camunda.bpm.engine.impl.persistence.entity.UserEntity;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
- * Makes the engine slow down {@link LoginThrottle} instead of locking logins, and refuse short passwords.
- *
- * <p>The engine checks the password for every kind of login: our login page, Tasklist, Cockpit and Basic.
+ * Hands the engine's password checks to {@link PasswordLogins}, which slows down guessing instead of locking logins.
+ * Refuses short passwords, and the changes of users that {@link OneIdentity} forbids.
  */
 public final class PasswordRules extends AbstractProcessEnginePlugin {
 
     static final int MIN_LENGTH = 8;
 
+    private final CheckedIdentities identities;
+
+    /** The beans are looked up when they are needed, because they need the engine. */
+    public PasswordRules(BeanFactory beans) {
+        this.identities = new CheckedIdentities(beans);
+    }
+
+    /** Compares with the password of a local account, at once. */
+    boolean matches(String user, String password) {
+        return identities.matches(user, password);
+    }
+
     @Override
     public void preInit(ProcessEngineConfigurationImpl engine) {
-        engine.setIdentityService(new SlowToGuess());
+        engine.setIdentityService(identities);
         engine.setIdentityProviderSessionFactory(new LoginsWithoutLock());
         // Camunda Admin shows this rule beside the field
         engine.setEnablePasswordPolicy(true);
         engine.setPasswordPolicy(() -> List.of(new PasswordPolicyLengthRuleImpl(MIN_LENGTH)));
     }
 
-    private static final class SlowToGuess extends IdentityServiceImpl {
+    private static final class CheckedIdentities extends IdentityServiceImpl {
 
-        /** Attempts outside a web request share one limit. */
-        private static final String NO_ADDRESS = "";
+        /** The attribute of a request to Camunda's login that holds the id of the user who has just logged in. */
+        private static final String LOGGED_IN = "quiesce.loggedIn";
 
-        private final LoginThrottle throttle = new LoginThrottle(System::nanoTime, SlowToGuess::pause);
+        private final BeanFactory beans;
 
-        /** Waits outside of any command of the engine, which would hold a connection to the database. */
+        CheckedIdentities(BeanFactory beans) {
+            this.beans = beans;
+        }
+
+        boolean matches(String user, String password) {
+            return super.checkPassword(user, password);
+        }
+
         @Override
-        public boolean checkPassword(String user, String password) {
-            return user != null && throttle.accept(user, address(), () -> super.checkPassword(user, password));
+        public boolean checkPassword(String typed, String password) {
+            if (typed == null || password == null) {
+                return false;
+            }
+            Optional<HttpServletRequest> form = camundaLogin();
+            if (form.isEmpty()) {
+                require(Permissions.READ, Resources.USER, typed);
+            }
+            Optional<String> user = beans.getBean(PasswordLogins.class)
+                    .logIn(form.isPresent() ? Door.CAMUNDA : Door.PASSWORD_CHECK, typed, password);
+            user.ifPresent(id -> form.ifPresent(request -> request.setAttribute(LOGGED_IN, id)));
+            return user.filter(id -> form.isPresent() || id.equals(typed)).isPresent();
+        }
+
+        /** After the password check, Camunda's login looks up the typed name, and opens the session for what it finds. */
+        @Override
+        public UserQuery createUserQuery() {
+            Optional<HttpServletRequest> form = camundaLogin();
+            if (form.isEmpty() || !(form.get().getAttribute(LOGGED_IN) instanceof String loggedIn)) {
+                return super.createUserQuery();
+            }
+            form.get().removeAttribute(LOGGED_IN);
+            return new DbUserQueryImpl(commandExecutor) {
+                @Override
+                public UserQuery userId(String typed) {
+                    return super.userId(loggedIn);
+                }
+            };
         }
 
         /** Defers the password policy, so that a missing permission is reported before a short password. */
         @Override
         public void saveUser(User user) {
+            Authentication caller = getCurrentAuthentication();
+            if (caller != null && user instanceof UserEntity entity && user.getId() != null) {
+                String id = user.getId();
+                if (entity.getRevision() == 0) {
+                    refuse(identity().mayNotCreate(id), id, Permissions.CREATE, Resources.USER, null);
+                } else {
+                    boolean own = id.equals(caller.getUserId()) && !EngineRules.isAdministrator(caller);
+                    Optional<String> why = identity()
+                            .mayNotChange(id)
+                            .or(() -> own ? identity().needsAdministrator(user) : Optional.empty());
+                    refuse(why, id, Permissions.UPDATE, Resources.USER, id);
+                }
+            }
             saveUser(user, true);
         }
 
-        private static String address() {
-            return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
-                    ? Objects.requireNonNullElse(current.getRequest().getRemoteAddr(), NO_ADDRESS)
-                    : NO_ADDRESS;
+        @Override
+        public void createMembership(String user, String group) {
+            refuseForDirectoryAccount(user, Permissions.CREATE, group);
+            super.createMembership(user, group);
         }
 
-        private static void pause(Duration duration) {
-            long begun = System.nanoTime();
-            long left = duration.toNanos();
-            while (left > 0 && !Thread.currentThread().isInterrupted()) {
-                LockSupport.parkNanos(left);
-                left = duration.toNanos() - (System.nanoTime() - begun);
+        @Override
+        public void deleteMembership(String user, String group) {
+            refuseForDirectoryAccount(user, Permissions.DELETE, group);
+            super.deleteMembership(user, group);
+        }
+
+        @Override
+        public void deleteUser(String user) {
+            commandExecutor.execute(oneTransaction -> {
+                beans.getBean(DirectoryAccounts.class).forget(user);
+                super.deleteUser(user);
+                return user;
+            });
+        }
+
+        private void refuseForDirectoryAccount(String user, Permission needed, String group) {
+            if (getCurrentAuthentication() != null) {
+                refuse(identity().mayNotChange(user), user, needed, Resources.GROUP_MEMBERSHIP, group);
             }
+        }
+
+        /** Reports a missing permission first, so that the reason tells a stranger nothing. */
+        private void refuse(Optional<String> why, String user, Permission needed, Resource type, @Nullable String id) {
+            if (why.isEmpty()) {
+                return;
+            }
+            require(needed, type, id);
+            String caller = getCurrentAuthentication().getUserId();
+            beans.getBean(AuditLog.class)
+                    .recordAtOnce(
+                            AuditEvent.of(AuditKind.REFUSED, caller, why.get()).with("user", user));
+            throw new BadUserRequestException(why.get());
+        }
+
+        private void require(Permission needed, Resource type, @Nullable String id) {
+            commandExecutor.execute(context -> {
+                context.getAuthorizationManager().checkAuthorization(needed, type, id);
+                return needed;
+            });
+        }
+
+        private OneIdentity identity() {
+            return beans.getBean(OneIdentity.class);
+        }
+
+        private static Optional<HttpServletRequest> camundaLogin() {
+            return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+                    ? Optional.of(current.getRequest())
+                            .filter(request -> request.getServletPath().equals("/camunda/api/admin")
+                                    && String.valueOf(request.getPathInfo()).startsWith("/auth/"))
+                    : Optional.empty();
         }
     }
 

@@ -1,8 +1,8 @@
 /**
  * Who may do what: logins, the groups and their rights.
  *
- * <p>This package may know Camunda, Spring and the types of the API. It sends no command, and its only table is that
- * of the tokens.
+ * <p>This package may know Camunda, Spring and the types of the API. It sends no command, and its only tables are
+ * those of tokens and single sign-on.
  *
  * <ul>
  *   <li>People and groups live in Camunda. Tasklist, the REST interface and our own pages apply the same rights.

@@ -18,6 +18,9 @@ final class SettingNames {
                     audit.file
                     approval.abort approval.answer approval.second-person approval.start
                     drain.down-within drain.look-every drain.stuck-after
+                    ldap.bind-dn ldap.bind-password-command ldap.bind-password-env ldap.bind-password-file ldap.ca-file
+                    ldap.group-filter ldap.id-attribute ldap.name-attribute ldap.start-tls ldap.timeout ldap.url
+                    ldap.user-base ldap.user-filter
                     notices.answer-within notices.back-off notices.from notices.no-proxy notices.proxy notices.remind-after
                     notices.groups.GROUP.deputy notices.groups.GROUP.mail
                     notices.groups.GROUP.webhook notices.groups.GROUP.webhook-form
@@ -26,6 +29,7 @@ final class SettingNames {
                     read-only.plan-timeout read-only.status-timeout
                     runs.keep-for
                     schedule.at-once schedule.enabled
+                    sso.confirm-every sso.groups.GROUP.ldap sso.groups.GROUP.oidc sso.lapse-after
                     start.answer-within start.off-within
                     status.after-runs status.at-once
                     vxvm.done-within vxvm.settle-for
@@ -80,6 +84,6 @@ final class SettingNames {
     private static String canonical(String name) {
         return name.toLowerCase(Locale.ROOT)
                 .replaceAll("[-_]|\\[\\d+]$", "")
-                .replaceFirst("^(quiesce\\.notices\\.groups)[.\\[].+(\\.\\w+)$", "$1.group$2");
+                .replaceFirst("^(quiesce\\.(?:notices|sso)\\.groups)[.\\[].+(\\.\\w+)$", "$1.group$2");
     }
 }

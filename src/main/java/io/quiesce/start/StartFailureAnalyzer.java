@@ -1,5 +1,6 @@
 package io.quiesce.start;
 
+import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.database.NotALabDatabase;
 import io.quiesce.execution.engines.EngineNameTaken;
 import io.quiesce.execution.engines.SharedSessions;
@@ -37,6 +38,9 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<Throwable> {
             new Advice(
                     NoticeFaults.class,
                     "Correct the settings and start again; see docs/reference/settings.md. Nothing was sent."),
+            new Advice(
+                    WrongSsoSetting.class,
+                    "Correct the setting and start again; see docs/how-to/single-sign-on.md. Nothing was started."),
             new Advice(
                     SharedSessions.class,
                     "Let the pooler hand out whole sessions (PgBouncer: pool_mode = session), or name the address of"

@@ -66,6 +66,11 @@ public final class Tokens {
                 .map(row -> new TokenUse(row.id(), row.owner()));
     }
 
+    /** Returns the owner of a token, also if it has ended. */
+    public Optional<String> ownerOf(String secret) {
+        return rows.withHash(Sha256.of(secret)).map(Row::owner);
+    }
+
     public boolean isActive(TokenUse use) {
         return rows.withId(use.id()).filter(row -> state(row) == State.active).isPresent();
     }

@@ -10,12 +10,15 @@ import io.quiesce.access.AllTasks;
 import io.quiesce.access.CommentsOfVisibleTasks;
 import io.quiesce.access.EngineRules;
 import io.quiesce.access.LoginsFile;
+import io.quiesce.access.PasswordLogins;
 import io.quiesce.access.PasswordRules;
 import io.quiesce.access.People;
 import io.quiesce.access.QueriesWithoutCode;
 import io.quiesce.access.Rights;
 import io.quiesce.access.StatisticsFilter;
 import io.quiesce.access.WorkGroup;
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.api.Routes;
@@ -27,6 +30,7 @@ import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.authorization.Groups;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +38,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
 import org.springframework.security.config.annotation.web.configurers.ExceptionHandlingConfigurer;
@@ -123,13 +128,18 @@ class AccessConfiguration {
     }
 
     @Bean
-    static PasswordRules passwordRules() {
-        return new PasswordRules();
+    static PasswordRules passwordRules(BeanFactory beans) {
+        return new PasswordRules(beans);
     }
 
     @Bean
-    EngineLogin engineLogin(IdentityService identities, Tokens tokens) {
-        return new EngineLogin(identities, tokens);
+    EngineLogin engineLogin(
+            IdentityService identities,
+            Tokens tokens,
+            PasswordLogins passwords,
+            DirectoryAccounts accounts,
+            LoginEvents events) {
+        return new EngineLogin(identities, tokens, passwords, accounts, events);
     }
 
     /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
@@ -220,7 +230,8 @@ class AccessConfiguration {
 
     @Bean
     @Order(2)
-    SecurityFilterChain open(HttpSecurity http, AccessSettings settings, ProcessEngine engine) throws Exception {
+    SecurityFilterChain open(HttpSecurity http, AccessSettings settings, ProcessEngine engine, EngineLogin login)
+            throws Exception {
         Stream<String> always = Stream.of("/camunda/**", "/camunda", "/assets/**", "/favicon.ico", "/error");
         Stream<String> inLab = settings.lab() ? Stream.of("/lab", "/lab/**") : Stream.empty();
         return stateless(http)
@@ -236,7 +247,7 @@ class AccessConfiguration {
                         .anyRequest()
                         .permitAll())
                 .addFilterBefore(new SecureCookieFilter(), AuthorizationFilter.class)
-                .addFilterBefore(new SessionEndFilter(engine), AuthorizationFilter.class)
+                .addFilterBefore(new SessionEndFilter(engine, login), AuthorizationFilter.class)
                 .addFilterBefore(new PageTokenFilter(), AuthorizationFilter.class)
                 .build();
     }
@@ -260,7 +271,7 @@ class AccessConfiguration {
                         .anyRequest()
                         .authenticated())
                 .addFilterBefore(new SameOriginFilter(), BasicAuthenticationFilter.class)
-                .addFilterBefore(new SessionEndFilter(engine), BasicAuthenticationFilter.class)
+                .addFilterBefore(new SessionEndFilter(engine, login), BasicAuthenticationFilter.class)
                 .addFilterAfter(new WebappSessionFilter(login, engine.getName()), BasicAuthenticationFilter.class)
                 .addFilterAfter(new EngineIdentityFilter(identities, lines), AuthorizationFilter.class)
                 .build();
@@ -319,7 +330,8 @@ class AccessConfiguration {
     private static HttpSecurity withBasicLogin(HttpSecurity http, EngineLogin login, LoginFirst loginFirst)
             throws Exception {
         return stateless(http)
-                .authenticationProvider(login)
+                // without a parent, which would try a wrong password a second time
+                .authenticationManager(new ProviderManager(login))
                 .httpBasic(basic -> basic.authenticationEntryPoint(loginFirst))
                 .addFilterAfter(new BearerFilter(login, loginFirst), BasicAuthenticationFilter.class)
                 .exceptionHandling(refused -> refused.authenticationEntryPoint(loginFirst));

@@ -1,9 +1,18 @@
 package io.quiesce.access.web;
 
+import io.quiesce.access.PasswordLogins;
 import io.quiesce.access.TooManyLogins;
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.LoginEvents;
+import io.quiesce.access.directory.LoginEvents.Door;
+import io.quiesce.access.directory.LoginEvents.Failure;
+import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.Group;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
@@ -15,7 +24,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /**
- * Authenticates people against the engine's own logins, and programs by their tokens.
+ * Authenticates people by their passwords or sessions, and programs by their tokens.
  *
  * <p>After wrong passwords, the next attempt is delayed by some seconds, see {@code LoginThrottle}. A refusal does not say why.
  */
@@ -23,10 +32,21 @@ final class EngineLogin implements AuthenticationProvider {
 
     private final IdentityService identities;
     private final Tokens tokens;
+    private final PasswordLogins passwords;
+    private final DirectoryAccounts accounts;
+    private final LoginEvents events;
 
-    EngineLogin(IdentityService identities, Tokens tokens) {
+    EngineLogin(
+            IdentityService identities,
+            Tokens tokens,
+            PasswordLogins passwords,
+            DirectoryAccounts accounts,
+            LoginEvents events) {
         this.identities = identities;
         this.tokens = tokens;
+        this.passwords = passwords;
+        this.accounts = accounts;
+        this.events = events;
     }
 
     /** A token that is unknown or has ended. */
@@ -39,9 +59,14 @@ final class EngineLogin implements AuthenticationProvider {
         }
     }
 
-    /** Never accepts a token, so a token opens no session. */
-    boolean accepts(String user, String password) {
-        return !user.isEmpty() && !password.isEmpty() && identities.checkPassword(user, password);
+    /** Returns the id of the user who logs in on our page. Never accepts a token, so a token opens no session. */
+    Optional<String> passwordLogin(String typed, String password) {
+        return passwords.logIn(Door.PAGE, typed, password);
+    }
+
+    /** Whether this is a directory account whose sessions and tokens are refused for lack of a confirmation. */
+    boolean hasLapsed(String user) {
+        return accounts.hasLapsed(user);
     }
 
     /** Authenticates a user who already has a session; empty if the login has since been deleted. */
@@ -53,30 +78,38 @@ final class EngineLogin implements AuthenticationProvider {
 
     /** Authenticates the owner of a token; empty unless the token is active. */
     Optional<Authentication> tokenLogin(String secret) {
-        return tokens.use(secret).map(use -> {
-            AbstractAuthenticationToken owner = authenticated(use.owner());
-            owner.setDetails(use);
-            return owner;
-        });
+        return tokenLogin(secret, owner -> true);
+    }
+
+    private Optional<Authentication> tokenLogin(String secret, Predicate<String> isExpected) {
+        Optional<TokenUse> use = tokens.use(secret).filter(token -> isExpected.test(token.owner()));
+        if (use.isEmpty() || hasLapsed(use.get().owner())) {
+            Failure why = use.isEmpty() ? Failure.TOKEN_NOT_ACTIVE : Failure.NOT_CONFIRMED;
+            events.failed(Door.TOKEN, tokens.ownerOf(secret).orElse(""), why);
+            return Optional.empty();
+        }
+        events.succeeded(Door.TOKEN, use.get().owner());
+        AbstractAuthenticationToken owner = authenticated(use.get().owner());
+        owner.setDetails(use.get());
+        return Optional.of(owner);
     }
 
     /** Takes a token in place of its owner's password too, for programs that know only Basic. */
     @Override
     public Authentication authenticate(Authentication attempt) {
-        String user = attempt.getName();
-        if (attempt.getCredentials() instanceof String secret && Tokens.looksLikeOne(secret)) {
-            return tokenLogin(secret)
-                    .filter(owner -> owner.getName().equals(user))
-                    .orElseThrow(TokenNotActive::new);
+        String typed = attempt.getName();
+        String secret = Objects.toString(attempt.getCredentials(), "");
+        if (Tokens.looksLikeOne(secret)) {
+            return tokenLogin(secret, typed::equals).orElseThrow(TokenNotActive::new);
         }
         try {
-            if (!(attempt.getCredentials() instanceof String password) || !accepts(user, password)) {
-                throw new BadCredentialsException("unknown login or wrong password");
-            }
-        } catch (TooManyLogins busy) {
-            throw new InternalAuthenticationServiceException(TooManyLogins.SENTENCE, busy);
+            return passwords
+                    .logIn(Door.BASIC, typed, secret)
+                    .map(this::authenticated)
+                    .orElseThrow(() -> new BadCredentialsException("unknown login or wrong password"));
+        } catch (TooManyLogins | DirectoryRefusal refused) {
+            throw new InternalAuthenticationServiceException(String.valueOf(refused.getMessage()), refused);
         }
-        return authenticated(user);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.access.web;
 import io.quiesce.access.AccessRefusal;
 import io.quiesce.access.LoginThrottle;
 import io.quiesce.access.TooManyLogins;
+import io.quiesce.access.directory.DirectoryRefusal;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -27,7 +28,7 @@ enum LoginFirst implements AuthenticationEntryPoint {
 
     private static final String WRONG = "The login was refused: unknown name or wrong password.";
     private static final String NO_TOKEN =
-            "The token was refused: it is unknown, expired or revoked, or the login of its owner has changed.";
+            "The token was refused: it is unknown, expired or revoked, or the login of its owner has changed or lapsed.";
     private static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
 
     @Override
@@ -37,6 +38,14 @@ enum LoginFirst implements AuthenticationEntryPoint {
             response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(LoginThrottle.MAX_PAUSE.toSeconds()));
             AccessRefusal.write(
                     response, HttpStatus.TOO_MANY_REQUESTS.value(), "TooManyRequests", TooManyLogins.SENTENCE);
+            return;
+        }
+        if (why.getCause() instanceof DirectoryRefusal refused) {
+            AccessRefusal.write(
+                    response,
+                    refused.getStatus().getStatusCode(),
+                    "DirectoryRefusal",
+                    String.valueOf(refused.getMessage()));
             return;
         }
         if (this == PAGES && opensPage(request)) {

@@ -1,16 +1,17 @@
 package io.quiesce.access.web;
 
 import io.quiesce.access.TooManyLogins;
+import io.quiesce.access.directory.DirectoryRefusal;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.webapp.impl.security.auth.AuthenticationUtil;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -49,17 +50,19 @@ final class LoginPage {
             Model model,
             HttpServletRequest request,
             HttpServletResponse response) {
+        Optional<String> id;
         try {
-            if (!login.accepts(user, password)) {
-                response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
-                return page(to, WRONG, model);
-            }
-        } catch (TooManyLogins busy) {
-            response.setStatus(HttpStatus.TOO_MANY_REQUESTS.value());
-            return page(to, TooManyLogins.SENTENCE, model);
+            id = login.passwordLogin(user, password);
+        } catch (TooManyLogins | DirectoryRefusal refused) {
+            response.setStatus(refused.getStatus().getStatusCode());
+            return page(to, String.valueOf(refused.getMessage()), model);
+        }
+        if (id.isEmpty()) {
+            response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
+            return page(to, WRONG, model);
         }
         // start a new session, because an attacker may know the old session's id
-        AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, user));
+        AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, id.get()));
         return "redirect:" + encoded(localPath(to));
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.access.web;
 
+import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import jakarta.servlet.AsyncContext;
@@ -19,7 +20,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Closes long-lived responses, such as a run's event stream, when the user's groups or password change, or when
- * their token ends. The browser reconnects by itself and is checked again. Thread-safe.
+ * their token ends or their directory account lapses. The browser reconnects and is checked again. Thread-safe.
  */
 @Component
 final class OpenStreams {
@@ -28,14 +29,16 @@ final class OpenStreams {
 
     private final IdentityService identities;
     private final Tokens tokens;
+    private final DirectoryAccounts accounts;
     private final Map<AsyncContext, Opener> lines = new ConcurrentHashMap<>();
 
-    OpenStreams(IdentityService identities, Tokens tokens) {
+    OpenStreams(IdentityService identities, Tokens tokens, DirectoryAccounts accounts) {
+        this.accounts = accounts;
         this.identities = identities;
         this.tokens = tokens;
     }
 
-    private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups) {}
+    private record LoginSnapshot(String person, @Nullable String passwordHash, Set<String> groups, boolean lapsed) {}
 
     private record Opener(LoginSnapshot login, Optional<TokenUse> token) {}
 
@@ -83,6 +86,6 @@ final class OpenStreams {
         Set<String> groups = identities.createGroupQuery().groupMember(person).list().stream()
                 .map(Group::getId)
                 .collect(Collectors.toSet());
-        return new LoginSnapshot(person, user == null ? null : user.getPassword(), groups);
+        return new LoginSnapshot(person, user == null ? null : user.getPassword(), groups, accounts.hasLapsed(person));
     }
 }

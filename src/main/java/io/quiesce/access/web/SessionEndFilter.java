@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Ends the sessions of a person who has a new password. Only the session in which the person changed it goes on.
+ * Ends the sessions of a person who has a new password, or whose directory account has lapsed. Only the session in
+ * which the person changed the password goes on.
  *
  * <p>Each session remembers the hash of the password that was valid at its login.
  */
@@ -26,8 +27,10 @@ final class SessionEndFilter extends OncePerRequestFilter {
 
     private final IdentityService identities;
     private final String engineName;
+    private final EngineLogin login;
 
-    SessionEndFilter(ProcessEngine engine) {
+    SessionEndFilter(ProcessEngine engine, EngineLogin login) {
+        this.login = login;
         this.identities = engine.getIdentityService();
         this.engineName = engine.getName();
     }
@@ -44,7 +47,12 @@ final class SessionEndFilter extends OncePerRequestFilter {
         HttpSession before = request.getSession(false);
         boolean changes =
                 request.getMethod().equals("PUT") && request.getRequestURI().endsWith("/credentials");
-        if (before != null && before.getAttribute(HASH) instanceof String remembered) {
+        if (before != null
+                && WebappSessionFilter.personIn(before, engineName)
+                        .filter(login::hasLapsed)
+                        .isPresent()) {
+            before.invalidate();
+        } else if (before != null && before.getAttribute(HASH) instanceof String remembered) {
             if (!remembered.equals(CHANGING) && !remembered.equals(hashOf(before))) {
                 before.invalidate();
             } else if (changes) {

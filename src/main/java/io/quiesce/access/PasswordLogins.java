@@ -1,0 +1,120 @@
+package io.quiesce.access;
+
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.LoginEvents;
+import io.quiesce.access.directory.LoginEvents.Door;
+import io.quiesce.access.directory.LoginEvents.Failure;
+import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.OneIdentity;
+import io.quiesce.access.directory.PasswordDirectory;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import org.springframework.stereotype.Component;
+
+/**
+ * Checks a name and a password for every kind of login, and records the result. Thread-safe.
+ *
+ * <p>The exact name of a local account never reaches the directory, so its login does not depend on it. Waits outside
+ * of any transaction, which would hold a connection to the database.
+ */
+@Component
+public final class PasswordLogins {
+
+    private final LoginThrottle throttle = new LoginThrottle(System::nanoTime, PasswordLogins::pause);
+    private final PasswordRules local;
+    private final Optional<PasswordDirectory> directory;
+    private final DirectoryAccounts accounts;
+    private final OneIdentity identity;
+    private final LoginEvents events;
+
+    PasswordLogins(
+            PasswordRules local,
+            Optional<PasswordDirectory> directory,
+            DirectoryAccounts accounts,
+            OneIdentity identity,
+            LoginEvents events) {
+        this.local = local;
+        this.directory = directory;
+        this.accounts = accounts;
+        this.identity = identity;
+        this.events = events;
+    }
+
+    /**
+     * Returns the user's id, which for a directory account may differ from the typed name. Empty if the name or the
+     * password is wrong.
+     *
+     * @throws TooManyLogins if too many attempts are waiting
+     * @throws DirectoryRefusal if the directory is not available, or its person may not log in
+     */
+    public Optional<String> logIn(Door door, String typed, String password) {
+        AtomicReference<Optional<String>> user = new AtomicReference<>(Optional.empty());
+        try {
+            throttle.accept(typed, LoginEvents.address(), () -> {
+                user.set(check(door, typed, password));
+                return user.get().isPresent();
+            });
+        } catch (TooManyLogins busy) {
+            events.failed(door, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
+            throw busy;
+        }
+        user.get().filter(id -> door != Door.PASSWORD_CHECK).ifPresent(id -> events.succeeded(door, id));
+        return user.get();
+    }
+
+    private Optional<String> check(Door door, String typed, String password) {
+        Optional<String> name = DirectoryPerson.idOf(typed);
+        // an LDAP server may take an empty password as an anonymous login
+        if (password.isEmpty() || typed.indexOf('\0') >= 0) {
+            return wrong(door, knownAs(typed));
+        }
+        if (identity.isLocal(typed)) {
+            return local.matches(typed, password) ? Optional.of(typed) : wrong(door, typed);
+        }
+        return directory.isPresent() && name.isPresent()
+                ? inDirectory(door, name.get(), password)
+                : wrong(door, knownAs(typed));
+    }
+
+    private Optional<String> inDirectory(Door door, String name, String password) {
+        try {
+            PasswordDirectory.Answer answer = directory.orElseThrow().check(name, password);
+            return answer.person().isPresent()
+                    ? Optional.of(accounts.admit(answer.person().get()))
+                    : wrong(door, answer.isKnown() ? name : knownAs(name));
+        } catch (DirectoryRefusal unavailable) {
+            events.failed(door, knownAs(name), Failure.DIRECTORY_UNAVAILABLE);
+            throw unavailable;
+        } catch (NotAdmitted refused) {
+            events.failed(door, name, refused.reason());
+            throw DirectoryRefusal.of(refused);
+        }
+    }
+
+    private Optional<String> wrong(Door door, String knownName) {
+        events.failed(door, knownName, knownName.isEmpty() ? Failure.UNKNOWN_NAME : Failure.WRONG_PASSWORD);
+        return Optional.empty();
+    }
+
+    /** Returns the id of the user who has this name, or else an empty text. */
+    private String knownAs(String typed) {
+        return DirectoryPerson.idOf(typed)
+                .flatMap(id -> identity.isLocal(typed.strip())
+                        ? Optional.of(typed.strip())
+                        : Optional.of(id).filter(accounts::isOne))
+                .orElse("");
+    }
+
+    private static void pause(Duration duration) {
+        long begun = System.nanoTime();
+        long left = duration.toNanos();
+        while (left > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(left);
+            left = duration.toNanos() - (System.nanoTime() - begun);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.quiesce.access.directory;
+
+import io.quiesce.access.directory.NotAdmitted.Reason;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Keeps the engine's users in step with what the directories say. Thread-safe, also on several engines. */
+@Component
+public final class DirectoryAccounts {
+
+    private final SubjectRows rows;
+    private final EngineUsers users;
+    private final SsoSettings settings;
+    private final TransactionTemplate transactions;
+    private final Clock clock;
+
+    DirectoryAccounts(
+            SubjectRows rows,
+            EngineUsers users,
+            SsoSettings settings,
+            PlatformTransactionManager transactions,
+            Clock clock) {
+        this.rows = rows;
+        this.users = users;
+        this.settings = settings;
+        this.transactions = new TransactionTemplate(transactions);
+        this.clock = clock;
+    }
+
+    /** Admits a person who has proved who they are, and returns their user's id. Creates the user at the first login. */
+    public String admit(DirectoryPerson person) throws NotAdmitted {
+        Optional<Subject> known = rows.find(person.source(), person.subject());
+        known.ifPresent(subject -> update(subject.user(), person));
+        if (person.groups().isEmpty()) {
+            throw new NotAdmitted(Reason.NO_GROUP, person.name());
+        }
+        if (known.isPresent()) {
+            return known.get().user();
+        }
+        try {
+            return enrol(person);
+        } catch (DuplicateKeyException parallelLogin) {
+            return enrol(person);
+        }
+    }
+
+    /** Renews the rights of a person who has logged in before. A person without groups is withdrawn. */
+    public void confirm(DirectoryPerson person) {
+        rows.find(person.source(), person.subject()).ifPresent(subject -> update(subject.user(), person));
+    }
+
+    /** The person is gone: the source's groups are removed, and all sessions and tokens end for good. */
+    public void withdraw(String source, String subject) {
+        rows.find(source, subject)
+                .ifPresent(known ->
+                        update(known.user(), new DirectoryPerson(source, subject, known.name(), "", "", "", Set.of())));
+    }
+
+    /** The source no longer confirms the person, and does not say why. The account lapses now, and keeps its groups. */
+    public void suspend(String source, String subject) {
+        rows.suspend(source, subject);
+    }
+
+    /** Returns the subjects of everybody who has logged in through this source. */
+    public List<String> subjects(String source) {
+        return rows.all().stream()
+                .filter(subject -> subject.source().equals(source))
+                .map(Subject::id)
+                .toList();
+    }
+
+    public boolean isOne(String user) {
+        return !rows.ofUser(user).isEmpty();
+    }
+
+    /** Whether this is a directory account that no source has confirmed in time. Its sessions and tokens are refused. */
+    public boolean hasLapsed(String user) {
+        List<Subject> subjects = rows.ofUser(user);
+        return !subjects.isEmpty() && subjects.stream().noneMatch(this::isConfirmed);
+    }
+
+    /** Frees the name of a user who is being deleted. */
+    public void forget(String user) {
+        rows.delete(user);
+    }
+
+    private String enrol(DirectoryPerson person) throws NotAdmitted {
+        // users first: one that a parallel login has just created must not look like a local one
+        List<String> ids = users.ids();
+        String user = Subject.userFor(person, rows.all(), ids);
+        transactions.executeWithoutResult(tx -> {
+            if (rows.find(person.source(), person.subject()).isEmpty()) {
+                rows.insert(subject(user, person));
+            }
+            update(user, person);
+        });
+        return user;
+    }
+
+    private void update(String user, DirectoryPerson person) {
+        transactions.executeWithoutResult(tx -> rows.lock(user).stream()
+                .filter(subject -> subject.isOf(person.source(), person.subject()))
+                .filter(subject ->
+                        !subject.groups().isEmpty() || !person.groups().isEmpty())
+                .findFirst()
+                .ifPresent(subject -> mirror(user, person)));
+    }
+
+    private void mirror(String user, DirectoryPerson person) {
+        rows.update(subject(user, person));
+        if (person.groups().isEmpty()) {
+            users.endSessionsAndTokens(user);
+        } else {
+            users.saveProfile(user, person);
+        }
+        Set<String> groups = rows.ofUser(user).stream()
+                .filter(this::isConfirmed)
+                .flatMap(subject -> subject.groups().stream())
+                .collect(Collectors.toSet());
+        users.setGroups(user, groups);
+    }
+
+    private Subject subject(String user, DirectoryPerson person) {
+        Instant confirmed = person.groups().isEmpty() ? null : clock.instant();
+        String name = DirectoryPerson.idOf(person.name()).orElse("");
+        return new Subject(person.source(), person.subject(), user, name, person.mail(), person.groups(), confirmed);
+    }
+
+    private boolean isConfirmed(Subject subject) {
+        return subject.isConfirmedAfter(clock.instant().minus(settings.lapseAfter()));
+    }
+}

@@ -1,0 +1,114 @@
+package io.quiesce.access.directory;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.identity.Group;
+import org.camunda.bpm.engine.identity.User;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes the engine's users, whoever is logged in. Thread-safe. */
+@Component
+final class EngineUsers {
+
+    private final IdentityService identities;
+
+    EngineUsers(IdentityService identities) {
+        this.identities = identities;
+    }
+
+    List<String> ids() {
+        return unchecked(() -> identities.createUserQuery().list()).stream()
+                .map(User::getId)
+                .toList();
+    }
+
+    boolean exists(String id) {
+        return find(id).isPresent();
+    }
+
+    /** Empty if the user has no address, or does not exist. */
+    String mail(String id) {
+        return find(id).map(User::getEmail).orElse("").strip();
+    }
+
+    /** Creates the user if need be. What this source does not know may have come from another, and stays. */
+    void saveProfile(String id, DirectoryPerson person) {
+        User user = find(id).orElseGet(() -> withUnknownPassword(identities.newUser(id)));
+        List<String> before = profile(user);
+        user.setFirstName(person.firstName().isEmpty() ? before.get(0) : person.firstName());
+        user.setLastName(person.lastName().isEmpty() ? before.get(1) : person.lastName());
+        user.setEmail(person.mail().isEmpty() ? before.get(2) : person.mail());
+        if (user.getPassword() == null || !profile(user).equals(before)) {
+            save(user);
+        }
+    }
+
+    /** Sessions, event streams and tokens are bound to the password's hash. */
+    void endSessionsAndTokens(String id) {
+        find(id).map(EngineUsers::withUnknownPassword).ifPresent(this::save);
+    }
+
+    /** Returns the groups that the user had before. */
+    Set<String> setGroups(String id, Set<String> groups) {
+        return unchecked(() -> {
+            Set<String> before = identities.createGroupQuery().groupMember(id).list().stream()
+                    .map(Group::getId)
+                    .collect(Collectors.toSet());
+            before.stream().filter(group -> !groups.contains(group)).forEach(g -> identities.deleteMembership(id, g));
+            groups.stream().filter(group -> !before.contains(group)).forEach(group -> join(id, group));
+            return before;
+        });
+    }
+
+    private void join(String id, String groupId) {
+        if (identities.createGroupQuery().groupId(groupId).count() == 0) {
+            Group group = identities.newGroup(groupId);
+            group.setName(groupId);
+            group.setType("WORKFLOW");
+            identities.saveGroup(group);
+        }
+        identities.createMembership(id, groupId);
+    }
+
+    private Optional<User> find(String id) {
+        return unchecked(() -> identities.createUserQuery().userId(id).list()).stream()
+                .findFirst();
+    }
+
+    private void save(User user) {
+        unchecked(() -> {
+            identities.saveUser(user);
+            return user;
+        });
+    }
+
+    private static List<String> profile(User user) {
+        return List.of(
+                Objects.toString(user.getFirstName(), ""),
+                Objects.toString(user.getLastName(), ""),
+                Objects.toString(user.getEmail(), ""));
+    }
+
+    private static User withUnknownPassword(User user) {
+        user.setPassword(UUID.randomUUID().toString());
+        return user;
+    }
+
+    private <T> T unchecked(Supplier<T> call) {
+        var caller = identities.getCurrentAuthentication();
+        identities.clearAuthentication();
+        try {
+            return call.get();
+        } finally {
+            if (caller != null) {
+                identities.setAuthentication(caller);
+            }
+        }
+    }
+}

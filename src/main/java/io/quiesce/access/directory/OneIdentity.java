@@ -1,0 +1,68 @@
+package io.quiesce.access.directory;
+
+import io.quiesce.basics.SamePerson;
+import java.util.Objects;
+import java.util.Optional;
+import org.camunda.bpm.engine.identity.User;
+import org.springframework.stereotype.Component;
+
+/** Recognises one person behind two logins, and refuses the changes of users that would hide it. Thread-safe. */
+@Component
+public final class OneIdentity implements SamePerson {
+
+    private final EngineUsers users;
+    private final SubjectRows rows;
+
+    OneIdentity(EngineUsers users, SubjectRows rows) {
+        this.users = users;
+        this.rows = rows;
+    }
+
+    /** Two local accounts may share the address of a team, so an address counts only beside a directory account. */
+    @Override
+    public boolean isSame(String login, String other) {
+        if (login.equalsIgnoreCase(other)) {
+            return true;
+        }
+        if (!isOfDirectory(login) && !isOfDirectory(other)) {
+            return false;
+        }
+        String mail = users.mail(login);
+        return !mail.isEmpty() && mail.equalsIgnoreCase(users.mail(other));
+    }
+
+    public boolean isLocal(String login) {
+        return users.exists(login) && !isOfDirectory(login);
+    }
+
+    /** Returns why nobody may create this user; empty if it is allowed. */
+    public Optional<String> mayNotCreate(String id) {
+        return users.ids().stream()
+                .filter(other -> other.equalsIgnoreCase(id) && !other.equals(id))
+                .findFirst()
+                .map(other ->
+                        "The user '%s' exists already, and '%s' differs from it only by case.".formatted(other, id));
+    }
+
+    /** Returns why nobody may change this user or its groups; empty if it is allowed. */
+    public Optional<String> mayNotChange(String id) {
+        return isOfDirectory(id)
+                ? Optional.of("'%s' is a directory account. Change its profile, password and groups in the directory."
+                        .formatted(id))
+                : Optional.empty();
+    }
+
+    /** Returns why only an administrator may save this local user; empty if its owner may. */
+    public Optional<String> needsAdministrator(User changed) {
+        String before = users.mail(changed.getId());
+        String after = Objects.toString(changed.getEmail(), "").strip();
+        return before.isEmpty() || before.equalsIgnoreCase(after) || rows.all().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "With single sign-on, the mail address tells who you are. Ask an administrator to change it.");
+    }
+
+    private boolean isOfDirectory(String login) {
+        return !rows.ofUser(login).isEmpty();
+    }
+}

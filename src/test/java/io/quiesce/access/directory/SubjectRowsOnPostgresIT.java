@@ -1,0 +1,21 @@
+package io.quiesce.access.directory;
+
+import io.quiesce.Postgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@Tag("matrix")
+@Tag("ci")
+final class SubjectRowsOnPostgresIT extends SubjectRowsTest {
+
+    @Override
+    JdbcClient database() throws IOException {
+        JdbcClient jdbc = Postgres.empty().client();
+        jdbc.sql(Files.readString(Path.of("src/main/resources/db/migration/V52__directory_accounts.sql")))
+                .update();
+        return jdbc;
+    }
+}
