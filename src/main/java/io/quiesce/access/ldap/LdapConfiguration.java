@@ -1,0 +1,24 @@
+package io.quiesce.access.ldap;
+
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.SsoSettings;
+import io.quiesce.secrets.SecretFetcher;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects nowhere while the server starts, since the directory may be down. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnProperty("quiesce.ldap.url")
+class LdapConfiguration {
+
+    @Bean
+    LdapDirectory ldapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets) {
+        return new LdapDirectory(settings, sso, secrets);
+    }
+
+    @Bean
+    LdapConfirmations ldapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, SsoSettings sso) {
+        return new LdapConfirmations(directory, accounts, sso.confirmEvery());
+    }
+}

@@ -1,0 +1,68 @@
+package io.quiesce.access.ldap;
+
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.basics.DaemonThreads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.event.EventListener;
+
+/** Asks the directory about all its accounts again and again. A thread of its own waits for a silent server. */
+final class LdapConfirmations implements AutoCloseable {
+
+    private static final Logger log = LoggerFactory.getLogger(LdapConfirmations.class);
+
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("ldap"));
+    private final LdapDirectory directory;
+    private final DirectoryAccounts accounts;
+    private final Duration every;
+
+    LdapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, Duration every) {
+        this.directory = directory;
+        this.accounts = accounts;
+        this.every = every;
+    }
+
+    @EventListener(ApplicationReadyEvent.class)
+    void start() {
+        thread.scheduleWithFixedDelay(() -> attempt(this::confirmAll), 0, every.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void confirmAll() {
+        List<String> subjects = accounts.subjects(LdapDirectory.SOURCE);
+        Map<String, DirectoryPerson> people = directory.lookUp(subjects);
+        for (String subject : subjects) {
+            DirectoryPerson person = people.get(subject);
+            attempt(
+                    person == null
+                            ? () -> accounts.withdraw(LdapDirectory.SOURCE, subject)
+                            : () -> accounts.confirm(person));
+        }
+    }
+
+    private void attempt(Runnable work) {
+        try {
+            work.run();
+        } catch (DirectoryRefusal unavailable) {
+            // the reason is logged already, and the accounts lapse by themselves
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                log.warn("A directory account could not be confirmed: {}", e.toString());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,250 @@
+package io.quiesce.access.ldap;
+
+import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.PasswordDirectory;
+import io.quiesce.access.directory.SsoSettings;
+import io.quiesce.access.directory.WrongSsoSetting;
+import io.quiesce.secrets.SecretFetcher;
+import io.quiesce.secrets.SecretUnavailable;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.naming.NameNotFoundException;
+import javax.naming.NamingEnumeration;
+import javax.naming.NamingException;
+import javax.naming.PartialResultException;
+import javax.naming.directory.Attribute;
+import javax.naming.directory.DirContext;
+import javax.naming.directory.SearchControls;
+import javax.naming.directory.SearchResult;
+import javax.naming.ldap.LdapName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.ldap.core.DirContextAdapter;
+import org.springframework.ldap.support.LdapUtils;
+import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.ldap.authentication.BindAuthenticator;
+
+/** Finds people and their groups with the search account, and checks a password by a bind. Thread-safe. */
+final class LdapDirectory implements PasswordDirectory {
+
+    static final String SOURCE = "ldap";
+
+    /** A silent server holds each login's thread until the timeout. Local logins need the others of the 200. */
+    static final int MAX_LOGINS = 32;
+
+    private static final Logger log = LoggerFactory.getLogger(LdapDirectory.class);
+
+    private final LdapSettings settings;
+    private final SecretFetcher secrets;
+    private final LdapConnections connections;
+    private final LdapName userBase;
+    private final Map<LdapName, Set<String>> mapping = new HashMap<>();
+    private final Semaphore logins = new Semaphore(MAX_LOGINS);
+    private final AtomicReference<String> trouble = new AtomicReference<>("");
+    private final Set<LdapName> missingGroups = ConcurrentHashMap.newKeySet();
+
+    LdapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets) {
+        this.settings = settings;
+        this.secrets = secrets;
+        if (settings.url().isEmpty()) {
+            throw new WrongSsoSetting("quiesce.ldap.url", "", "a server, or no such setting");
+        }
+        this.userBase = LdapSettings.distinguishedName("quiesce.ldap.user-base", settings.userBase());
+        sso.groups().forEach((ours, members) -> members.ldap().forEach(dn -> mapping.computeIfAbsent(
+                        LdapSettings.distinguishedName("quiesce.sso.groups.%s.ldap".formatted(ours), dn),
+                        any -> new HashSet<>())
+                .add(ours)));
+        if (mapping.isEmpty()) {
+            throw new WrongSsoSetting(
+                    "quiesce.sso.groups.<group>.ldap", "", "the DN of at least one group, or nobody can log in");
+        }
+        this.connections = new LdapConnections(settings);
+    }
+
+    private record Entry(LdapName dn, DirectoryPerson person) {}
+
+    private interface Search<T> {
+        T in(DirContext directory) throws NamingException;
+    }
+
+    @Override
+    public Answer check(String name, String password) {
+        if (!logins.tryAcquire()) {
+            throw DirectoryRefusal.unavailable();
+        }
+        try {
+            return connected(directory -> {
+                Optional<Entry> entry = find(directory, settings.nameAttribute(), name);
+                return new Answer(
+                        entry.isPresent(),
+                        entry.filter(found -> binds(found.dn(), password)).map(Entry::person));
+            });
+        } finally {
+            logins.release();
+        }
+    }
+
+    /**
+     * Returns the people who still exist, by their subjects.
+     *
+     * @throws DirectoryRefusal if that cannot be told for all of them
+     */
+    Map<String, DirectoryPerson> lookUp(Collection<String> subjects) {
+        return connected(directory -> {
+            // so that a wrong base shows in the log before the first login
+            directory.getAttributes(userBase, new String[0]);
+            Map<String, DirectoryPerson> people = new HashMap<>();
+            for (String subject : subjects) {
+                boolean binary = connections.hasBinaryIds() && subject.matches("(\\p{XDigit}{2})+");
+                find(directory, settings.idAttribute(), binary ? HexFormat.of().parseHex(subject) : subject)
+                        .ifPresent(entry -> people.put(subject, entry.person()));
+            }
+            return people;
+        });
+    }
+
+    private boolean binds(LdapName dn, String password) {
+        BindAuthenticator bind = new BindAuthenticator(connections);
+        bind.setUserSearch(any -> new DirContextAdapter(dn));
+        bind.setUserAttributes(new String[0]);
+        try {
+            bind.authenticate(UsernamePasswordAuthenticationToken.unauthenticated(dn.toString(), password));
+            return true;
+        } catch (BadCredentialsException wrong) {
+            return false;
+        }
+    }
+
+    private Optional<Entry> find(DirContext directory, String attribute, Object value) throws NamingException {
+        String[] wanted = {settings.idAttribute(), settings.nameAttribute(), "givenName", "sn", "mail"};
+        String filter = "(&%s(%s={0}))".formatted(settings.userFilter(), attribute);
+        List<SearchResult> found =
+                all(directory.search(userBase, filter, new Object[] {value}, of(SearchControls.SUBTREE_SCOPE, wanted)));
+        if (found.size() > 1) {
+            log.warn(
+                    "{} entries of the directory have the {} '{}', so none can log in", found.size(), attribute, value);
+        }
+        if (found.size() != 1) {
+            return Optional.empty();
+        }
+        SearchResult entry = found.get(0);
+        String dn = entry.getNameInNamespace();
+        String subject = first(entry, settings.idAttribute());
+        if (subject.isEmpty()) {
+            throw new NamingException(
+                    "%s has no %s; see quiesce.ldap.id-attribute".formatted(dn, settings.idAttribute()));
+        }
+        String name = values(entry, settings.nameAttribute()).stream()
+                .filter(each -> DirectoryPerson.idOf(each).isPresent())
+                .findFirst()
+                .orElse("");
+        DirectoryPerson person = new DirectoryPerson(
+                SOURCE,
+                subject,
+                name,
+                first(entry, "givenName"),
+                first(entry, "sn"),
+                first(entry, "mail"),
+                groups(directory, dn, name));
+        return Optional.of(new Entry(new LdapName(dn), person));
+    }
+
+    /** Asks each mapped group. So a group of the same name elsewhere grants nothing, and no size limit applies. */
+    private Set<String> groups(DirContext directory, String dn, String name) throws NamingException {
+        Set<String> groups = new HashSet<>();
+        for (Map.Entry<LdapName, Set<String>> group : mapping.entrySet()) {
+            try {
+                Object[] member = {dn, name};
+                if (!all(directory.search(
+                                group.getKey(), settings.groupFilter(), member, of(SearchControls.OBJECT_SCOPE)))
+                        .isEmpty()) {
+                    groups.addAll(group.getValue());
+                }
+            } catch (NameNotFoundException missing) {
+                if (missingGroups.add(group.getKey())) {
+                    log.warn("The directory has no group {}, which quiesce.sso.groups names", group.getKey());
+                }
+            }
+        }
+        return groups;
+    }
+
+    private <T> T connected(Search<T> search) {
+        DirContext directory = null;
+        try {
+            String password = secrets.firstLine(settings.bindPassword(), "bind password");
+            directory = connections.getContext(settings.bindDn(), password);
+            T result = search.in(directory);
+            if (!trouble.getAndSet("").isEmpty()) {
+                log.info("The directory {} is available again", settings.url());
+            }
+            return result;
+        } catch (NamingException | org.springframework.ldap.NamingException | SecretUnavailable e) {
+            String why = why(e, directory == null);
+            if (!trouble.getAndSet(why).equals(why)) {
+                log.warn("The directory {} is not available: {}. Local accounts still work.", settings.url(), why);
+            }
+            throw DirectoryRefusal.unavailable();
+        } finally {
+            LdapUtils.closeContext(directory);
+        }
+    }
+
+    private String why(Exception failure, boolean connecting) {
+        if (connecting && failure instanceof org.springframework.ldap.AuthenticationException) {
+            return "it refuses quiesce.ldap.bind-dn '%s' or its password".formatted(settings.bindDn());
+        }
+        if (failure instanceof NameNotFoundException) {
+            return "it has no quiesce.ldap.user-base '%s'".formatted(userBase);
+        }
+        return String.valueOf(NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
+    }
+
+    private static SearchControls of(int scope, String... attributes) {
+        return new SearchControls(scope, 0, 0, attributes, false, false);
+    }
+
+    private static List<SearchResult> all(NamingEnumeration<SearchResult> results) throws NamingException {
+        List<SearchResult> all = new ArrayList<>();
+        try {
+            while (results.hasMore()) {
+                all.add(results.next());
+            }
+        } catch (PartialResultException referrals) {
+            // Active Directory ends each search of a whole domain with referrals, which are not followed
+        } finally {
+            results.close();
+        }
+        return all;
+    }
+
+    private static String first(SearchResult entry, String attribute) {
+        return values(entry, attribute).stream().findFirst().orElse("");
+    }
+
+    /** Sorted, since a server may return them in any order. */
+    private static List<String> values(SearchResult entry, String name) {
+        Attribute attribute = entry.getAttributes().get(name);
+        List<Object> values = new ArrayList<>();
+        if (attribute != null) {
+            LdapUtils.iterateAttributeValues(attribute, (any, value, index) -> values.add(value));
+        }
+        return values.stream()
+                .map(value -> value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value.toString())
+                .sorted()
+                .toList();
+    }
+}

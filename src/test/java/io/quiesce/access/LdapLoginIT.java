@@ -1,0 +1,271 @@
+package io.quiesce.access;
+
+import static io.quiesce.access.WithDecideRunbook.PAGES_API;
+import static io.quiesce.access.WithDecideRunbook.REST;
+import static io.quiesce.access.WithDecideRunbook.assertStatus;
+import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.Quiesce;
+import io.quiesce.access.ldap.TestDirectory;
+import io.quiesce.api.IssuedToken;
+import io.quiesce.api.Routes;
+import io.quiesce.api.TokenRequest;
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.basics.Json;
+import io.quiesce.runbooks.TestDiagrams;
+import io.quiesce.runbooks.questions.Respondent;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.camunda.bpm.engine.IdentityService;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** Logins, sessions and tokens of people from LDAP, while the directory changes or is down. */
+@Tag("matrix")
+@Tag("ci")
+@SpringBootTest(
+        classes = Quiesce.class,
+        webEnvironment = WebEnvironment.RANDOM_PORT,
+        properties = {
+            "spring.datasource.url=jdbc:h2:mem:ldap",
+            "server.address=127.0.0.1",
+            "quiesce.inventory=src/test/resources/engine/inventory.yml",
+            "quiesce.lab=true",
+            "quiesce.sso.confirm-every=1s",
+            "camunda.bpm.job-execution.enabled=false"
+        })
+@Import(TestDiagrams.class)
+@DirtiesContext
+class LdapLoginIT {
+
+    private static final Duration SOON = Duration.ofSeconds(30);
+
+    private static TestDirectory directory;
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    IdentityService identities;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        directory = new TestDirectory(folder);
+    }
+
+    @DynamicPropertySource
+    static void settings(DynamicPropertyRegistry settings) throws Exception {
+        directory.settings("ldap").forEach((name, value) -> settings.add(name, () -> value));
+    }
+
+    @AfterEach
+    void theDirectoryAnswers() {
+        directory.answerAgain();
+    }
+
+    @AfterAll
+    static void stop() {
+        directory.close();
+    }
+
+    private static HttpResponse<String> onPage(Browser browser, String name, String password) {
+        return browser.form("/login", Map.of("user", name, "password", password));
+    }
+
+    private static HttpResponse<String> inTasklist(Browser browser, String name) {
+        browser.get("/camunda/app/tasklist/default/");
+        return browser.form(
+                "/camunda/api/admin/auth/user/default/login/tasklist",
+                Map.of("username", name, "password", PASSWORD),
+                browser.tokenHeader());
+    }
+
+    private Browser session(String name) {
+        Browser browser = Browser.anonymous(port);
+        assertStatus(302, onPage(browser, name, PASSWORD));
+        assertStatus(200, browser.get(Routes.RUNS));
+        return browser;
+    }
+
+    private IssuedToken issuedTo(String name) {
+        String request = Json.write(
+                new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
+        HttpResponse<String> answer = Browser.basic(port, name, PASSWORD).post(Routes.TOKENS, request);
+        assertStatus(201, answer);
+        return Json.read("a token", answer.body(), IssuedToken.class);
+    }
+
+    private Browser token(String name) {
+        return Browser.bearer(port, issuedTo(name).secret());
+    }
+
+    private List<String> details(String person, String kind, String detail) {
+        return jdbc
+                .sql("select * from audit_event where person = ? and kind = ? order by no")
+                .params(person, kind)
+                .query(AuditEntry::read)
+                .list()
+                .stream()
+                .map(event -> event.details().get(detail))
+                .toList();
+    }
+
+    @Test
+    void eachDoorLeadsToOneIdentityHoweverTheNameIsTyped() throws Exception {
+        directory.add("Jane", "ops", "storage");
+
+        HttpResponse<String> tasklist = inTasklist(Browser.anonymous(port), " JANE ");
+        assertStatus(200, tasklist);
+        assertThat(tasklist.body()).contains("\"userId\":\"jane\"");
+        assertStatus(200, session("jAne").get(PAGES_API + "/task"));
+        assertThat(issuedTo("JanE").token().owner()).isEqualTo("jane");
+
+        assertThat(Respondent.named("jane", identities).groups()).containsOnly("operator", "storage-team");
+        assertThat(details("jane", "login", "method")).containsExactly("camunda", "page", "basic");
+    }
+
+    @Test
+    void parallelFirstLoginsMakeOneAccount() throws Exception {
+        directory.add("paula", "ops");
+
+        List<CompletableFuture<Integer>> logins = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> Browser.basic(port, "paula", PASSWORD)
+                                .get(Routes.RUNS)
+                                .statusCode(),
+                        work -> new Thread(work).start()))
+                .limit(6)
+                .toList();
+
+        assertThat(logins).extracting(CompletableFuture::join).containsOnly(200);
+    }
+
+    /** A directory locks an account after a few wrong passwords. */
+    @Test
+    void aWrongPasswordIsTriedOnceAndAnEmptyOneNever() throws Exception {
+        directory.add("walter", "ops");
+
+        assertStatus(401, Browser.basic(port, "Walter", "wrong").get(REST + "/task"));
+        assertStatus(401, onPage(Browser.anonymous(port), "walter", ""));
+
+        assertThat(directory.binds("walter")).isOne();
+        assertThat(details("walter", "login-failed", "reason")).containsExactly("wrong-password");
+    }
+
+    @Test
+    void aDirectoryAccountTakesOverNoLocalOneAndNeedsAGroup() throws Exception {
+        directory.add("auditor", "ops");
+        directory.add("nina");
+
+        assertStatus(401, onPage(Browser.anonymous(port), "auditor", PASSWORD));
+        assertThat(directory.binds("auditor")).isZero();
+        assertStatus(403, onPage(Browser.anonymous(port), "Auditor", PASSWORD));
+        assertStatus(403, inTasklist(Browser.anonymous(port), "nina"));
+        assertStatus(403, Browser.basic(port, "nina", PASSWORD).get(Routes.RUNS));
+
+        assertThat(Respondent.named("auditor", identities).groups()).containsOnly("auditor");
+        assertThat(identities.createUserQuery().userId("nina").count()).isZero();
+        assertThat(details("auditor", "login-failed", "reason")).containsExactly("wrong-password", "local-account");
+        assertThat(details("nina", "login-failed", "reason")).containsOnly("no-group");
+    }
+
+    @Test
+    void aRenameKeepsTheAccountAndTheOldNameStaysTaken() throws Exception {
+        directory.add("rita", "ops");
+        directory.join("rita.roe", "ops");
+        Browser token = token("rita");
+
+        directory.rename("rita", "rita.roe");
+        directory.add("rita", "leads");
+
+        assertThat(inTasklist(Browser.anonymous(port), "rita.roe").body()).contains("\"userId\":\"rita\"");
+        assertStatus(200, token.get(Routes.RUNS));
+        assertStatus(403, inTasklist(Browser.anonymous(port), "rita"));
+        assertThat(details("rita", "login-failed", "reason")).containsExactly("name-taken");
+    }
+
+    @Test
+    void sessionsAndTokensLoseAGroupAndEndWithThePerson() throws Exception {
+        directory.add("leo", "ops", "storage");
+        Browser session = session("leo");
+        Browser inCamunda = session("leo");
+        Browser token = token("leo");
+        assertStatus(200, token.get("/actuator/health"));
+
+        directory.leave("leo", "ops");
+        await().atMost(SOON).untilAsserted(() -> assertStatus(403, token.get("/actuator/health")));
+        await().atMost(SOON).untilAsserted(() -> assertThat(
+                        session.get("/camunda/api/admin/auth/user/default").body())
+                .contains("welcome")
+                .doesNotContain("tasklist"));
+
+        directory.leave("leo", "storage");
+        await().atMost(SOON).untilAsserted(() -> assertStatus(401, token.get(Routes.RUNS)));
+        assertStatus(401, inCamunda.get(PAGES_API + "/task"));
+
+        directory.join("leo", "ops");
+        Browser again = session("leo");
+        assertStatus(401, session.get(Routes.RUNS));
+        assertStatus(401, token.get(Routes.RUNS));
+
+        directory.remove("leo");
+        await().atMost(SOON).untilAsserted(() -> assertStatus(401, again.get(Routes.RUNS)));
+        assertThat(Respondent.named("leo", identities).groups()).isEmpty();
+    }
+
+    @Test
+    void whileTheDirectoryIsDownLocalLoginsWorkAndOnlySessionsAndTokensLapse() throws Exception {
+        directory.add("anna", "leads");
+        Browser session = session("anna");
+        Browser inCamunda = session("anna");
+        Browser token = token("anna");
+
+        directory.fallSilent();
+        await().atMost(SOON).until(() -> directory.waiting() > 0);
+        CompletableFuture<HttpResponse<String>> waiting =
+                CompletableFuture.supplyAsync(() -> onPage(Browser.anonymous(port), "anna", PASSWORD));
+        assertStatus(200, Browser.basic(port, "operator", "lab").get(Routes.RUNS));
+        assertStatus(200, session.get(Routes.RUNS));
+        assertThat(waiting).isNotDone();
+        assertStatus(503, waiting.join());
+        assertThat(waiting.join().body()).contains("The directory is not available");
+
+        jdbc.sql("update directory_subject set confirmed_at = ? where user_id = 'anna'")
+                .param(OffsetDateTime.now().minusMinutes(16))
+                .update();
+        assertStatus(401, session.get(Routes.RUNS));
+        assertStatus(401, inCamunda.get(PAGES_API + "/task"));
+        assertStatus(401, token.get(Routes.RUNS));
+        assertThat(Respondent.named("anna", identities).groups())
+                .as("what an approval in advance needs")
+                .containsOnly("approver");
+        assertThat(details("anna", "login-failed", "reason")).containsExactly("directory-unavailable", "not-confirmed");
+
+        directory.answerAgain();
+        await().atMost(SOON).untilAsserted(() -> assertStatus(200, token.get(Routes.RUNS)));
+    }
+}
