@@ -7,7 +7,7 @@ _quiesce() {
   local start="--reason --node --set $server"
 
   if ((COMP_CWORD == 1)); then
-    words='lab check lint inventory status runs plan run follow answer abort'
+    words='lab check lint inventory verify status runs plan run follow answer abort'
     [[ $current == -* ]] && words='--help --version --inventory'
   elif ((COMP_CWORD == 2)) && [[ ${COMP_WORDS[1]} == inventory ]]; then
     words='import keyscan'
@@ -18,6 +18,7 @@ _quiesce() {
       'lint '*) words="--inventory $shared" ;;
       'inventory import') words="--output --cluster --role --fact --ssh-config --force $shared" ;;
       'inventory keyscan') words="--inventory --cluster --accept $shared" ;;
+      'verify '*) words="--signers --head $shared" ;;
       'status '*) words="--refresh $server" ;;
       'runs '*) words="--cluster --runbook --state --text --page $server" ;;
       'plan '*) words="--run --scripts $start" ;;

@@ -156,6 +156,7 @@ class ArchitectureTest {
                         "io.quiesce.notifications..",
                         "io.quiesce.powerfailure..",
                         "io.quiesce.schedule..",
+                        "io.quiesce.seal..",
                         "io.quiesce.series..",
                         "io.quiesce.status..",
                         "io.quiesce.runs..",

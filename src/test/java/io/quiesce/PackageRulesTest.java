@@ -288,6 +288,12 @@ class PackageRulesTest {
                                 "org.springframework.transaction.."),
                         "it answers for people who are away, by the plan that they would read"),
                 new Knowledge(
+                        "seal",
+                        List.of("audit", "notifications", "execution"),
+                        List.of("org.slf4j..", "org.springframework.."),
+                        "it seals bytes, whatever a record says"),
+                new Knowledge("seal.chain", List.of(), List.of(), "an auditor verifies without a server"),
+                new Knowledge(
                         "reload",
                         List.of("inventory", "lease", "execution"),
                         List.of(
@@ -369,7 +375,7 @@ class PackageRulesTest {
                         "who only watches must not be able to change anything"),
                 new Knowledge(
                         "cli",
-                        List.of("api", "command", "inventory"),
+                        List.of("api", "command", "inventory", "seal.chain"),
                         List.of("picocli..", JACKSON),
                         "it runs without a server, and reaches a running one only by its API"),
                 new Knowledge(

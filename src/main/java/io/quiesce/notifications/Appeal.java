@@ -3,12 +3,13 @@ package io.quiesce.notifications;
 import io.quiesce.notifications.channels.HomeAddress;
 import io.quiesce.notifications.channels.Receivers;
 import io.quiesce.notifications.message.Notice;
+import io.quiesce.notifications.message.NoticeKind;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/** Notifies one group, once, of a question that belongs to no run. Uses the caller's transaction. */
+/** Notifies groups, once, of a question or of news that belongs to no run. Uses the caller's transaction. */
 @Component
 public final class Appeal {
 
@@ -45,6 +46,16 @@ public final class Appeal {
         Matter matter = rows.recordAppeal(subject, now);
         Notice notice = Notice.appeal(subject, cluster, question, detail, List.of(group), now, home.ofPage(page));
         outbox.queue(matter, List.of(group), notice);
+    }
+
+    /** Queues news for those of the groups that have an address, unless this subject was told before. */
+    public void tell(String subject, List<String> groups, String what, String detail, String page) {
+        if (groups.stream().anyMatch(this::reaches)) {
+            Instant now = Instant.now(clock);
+            Notice notice = Notice.news(NoticeKind.MESSAGE, "", subject, "", what, detail, now, home.ofPage(page));
+            rows.recordOnce(NoticeKind.MESSAGE, subject, "", now)
+                    .ifPresent(matter -> outbox.queue(matter, groups, notice));
+        }
     }
 
     /** Closes a question that no longer needs an answer. */

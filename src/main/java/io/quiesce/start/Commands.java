@@ -12,6 +12,7 @@ import io.quiesce.cli.remote.PlanCommand;
 import io.quiesce.cli.remote.RunCommand;
 import io.quiesce.cli.remote.RunsCommand;
 import io.quiesce.cli.remote.StatusCommand;
+import io.quiesce.cli.verify.VerifyCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class Commands {
         BY_NAME.put("check", () -> CheckCommand.class);
         BY_NAME.put("lint", () -> LintCommand.class);
         BY_NAME.put("inventory", () -> InventoryCommand.class);
+        BY_NAME.put("verify", () -> VerifyCommand.class);
         BY_NAME.put(LabCommand.NAME, () -> LabCommand.class);
 
         // with a server

@@ -29,6 +29,7 @@ final class SettingNames {
                     read-only.plan-timeout read-only.status-timeout
                     runs.keep-for
                     schedule.at-once schedule.enabled
+                    seal.every seal.folder seal.notify-every
                     sso.confirm-every sso.groups.GROUP.ldap sso.groups.GROUP.oidc sso.lapse-after
                     start.answer-within start.off-within
                     status.after-runs status.at-once

@@ -3,6 +3,7 @@ package io.quiesce.runs.control;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runs.search.LastRuns;
+import io.quiesce.seal.Seals;
 import io.quiesce.transcript.NeededRuns;
 import java.time.Clock;
 import java.time.Duration;
@@ -104,6 +105,7 @@ final class OldRuns {
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final Seals seals;
     private final ReadOnlyRuns readOnly;
 
     OldRuns(
@@ -114,6 +116,7 @@ final class OldRuns {
             JdbcClient jdbc,
             PlatformTransactionManager transactions,
             Clock clock,
+            Seals seals,
             ReadOnlyRuns readOnly) {
         this.settings = settings;
         this.needed = needed;
@@ -122,6 +125,7 @@ final class OldRuns {
         this.jdbc = jdbc;
         this.transaction = new TransactionTemplate(transactions);
         this.clock = clock;
+        this.seals = seals;
         this.readOnly = readOnly;
     }
 
@@ -163,7 +167,12 @@ final class OldRuns {
     int remove(Instant before) {
         Set<String> stay = lastRuns.ids();
         stay.addAll(neededRuns());
-        int removed = remove(candidates(before, AT_ONCE + stay.size()), stay);
+        List<String> old = candidates(before, AT_ONCE + stay.size()).stream()
+                .filter(run -> !stay.contains(run) && !isInUse(run))
+                .toList();
+        // first, so that no kill leaves a removal without a seal
+        seals.sealRemoval(old);
+        int removed = remove(old, stay);
         delete("refused_attempt", "refused_at < ?", before.atOffset(ZoneOffset.UTC));
         return removed;
     }

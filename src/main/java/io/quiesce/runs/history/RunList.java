@@ -90,6 +90,22 @@ public final class RunList {
         return facts(ids.distinct().toList()).stream().collect(Collectors.toMap(RunFacts::id, run -> run));
     }
 
+    /** Returns the runs that are over and that no seal names, the latest first. Routine runs are not sealed. */
+    public List<String> unsealed(int atMost) {
+        String sql =
+                """
+                select p.ID_ from ACT_HI_PROCINST p
+                where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
+                  and not exists (select 1 from sealed_run s where s.run_id = p.ID_)
+                  and not exists (select 1 from read_only_run r where r.root_id = p.ID_ and r.routine)
+                  and not exists (select 1 from work w where w.root_id = p.ID_
+                                  and w.state in ('QUEUED', 'RUNNING', 'ENDED', 'STUCK'))
+                order by p.END_TIME_ desc fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(atMost))
+                .query((row, index) -> row.getString(1))
+                .list();
+    }
+
     /** Returns the first process instances of a run, the root first; empty if there is no such run. */
     public List<HistoricProcessInstance> instances(String runId, int atMost) {
         var query = history.createHistoricProcessInstanceQuery()

@@ -26,6 +26,7 @@ import org.springframework.web.servlet.HandlerMapping;
             RunControlApi.class,
             SeriesApi.class,
             RunDownloads.class,
+            SealPages.class,
             QuestionApi.class,
             NoticeApi.class,
             PowerFailureApi.class

@@ -13,9 +13,12 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runs.TidyUpRuns;
 import io.quiesce.runs.WithPages;
+import io.quiesce.seal.Seals;
 import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.RunMemos;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -181,6 +184,24 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
         assertThat(countRows("command_output o where not exists (select 1 from command c where c.no = o.command_no)"))
                 .isZero();
         assertThat(countRows("ACT_GE_BYTEARRAY")).isLessThanOrEqualTo(bytes);
+    }
+
+    @Test
+    void theRemovalOfARunIsSealedAndTakesItsSealedRecordWithIt() throws IOException {
+        String run = ended("sealed");
+        String last = ended("sealed");
+        bean(Seals.class).export(OutputStream.nullOutputStream());
+        assertThat(countRows("sealed_record where run_id = ?", run)).isOne();
+        endedDaysAgo(40, run);
+        endedDaysAgo(39, last);
+
+        removeOlderThan(30);
+
+        assertThat(countRows("seal where body like ?", "%removed " + run + "%")).isOne();
+        assertThat(countRows("seal where body like ?", "%removed " + last + "%"))
+                .isZero();
+        assertThat(countRows("sealed_record where run_id = ?", run)).isZero();
+        assertThat(countRows("sealed_record where run_id = ?", last)).isOne();
     }
 
     /** Fails if a new table with evidence of runs is missing from the clean-up. */

@@ -1,0 +1,60 @@
+package io.quiesce.runs.web;
+
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
+import io.quiesce.runs.visitor.Visitor;
+import io.quiesce.seal.Seals;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.servlet.view.RedirectView;
+
+/** Serves the sealed export and the public keys, and receives <i>Verify again</i>. They need the right of /audit. */
+@Controller
+final class SealPages {
+
+    private final Seals seals;
+    private final AuditLog audit;
+
+    SealPages(Seals seals, AuditLog audit) {
+        this.seals = seals;
+        this.audit = audit;
+    }
+
+    @GetMapping("/audit/export.zip")
+    void export(Visitor visitor, HttpServletResponse response) throws IOException {
+        audit.recordAtOnce(AuditEvent.of(AuditKind.LOG_EXPORTED, visitor.person(), "Exported the log with its seals"));
+        beginDownload(response, "application/zip", "quiesce-audit.zip");
+        seals.export(response.getOutputStream());
+    }
+
+    @GetMapping("/audit/allowed_signers")
+    void keys(HttpServletResponse response) throws IOException {
+        byte[] keys = seals.allowedSigners().getBytes(StandardCharsets.US_ASCII);
+        beginDownload(response, MediaType.APPLICATION_OCTET_STREAM_VALUE, "allowed_signers");
+        response.getOutputStream().write(keys);
+    }
+
+    @PostMapping("/audit/verify")
+    RedirectView verifyAgain() {
+        seals.verifyAgain();
+        RedirectView page = new RedirectView("/audit", true);
+        page.setStatusCode(HttpStatus.SEE_OTHER);
+        return page;
+    }
+
+    private static void beginDownload(HttpServletResponse response, String type, String name) {
+        response.setContentType(type);
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                ContentDisposition.attachment().filename(name).build().toString());
+    }
+}

@@ -1,0 +1,81 @@
+package io.quiesce.seal;
+
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
+import io.quiesce.audit.SiemLog;
+import io.quiesce.basics.Starter;
+import io.quiesce.notifications.Appeal;
+import io.quiesce.seal.chain.SealFault;
+import io.quiesce.seal.chain.Stamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Sends the newest hash and a broken chain out of the machine. All engines together notify once per interval. */
+@Component
+final class SealNews {
+
+    private static final List<String> GROUPS = List.of("auditor", "administrator");
+
+    private static final Logger log = LoggerFactory.getLogger(SealNews.class);
+
+    private final SealSettings settings;
+    private final Appeal notices;
+    private final AuditLog audit;
+    private final SiemLog siem;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+    private String logged = "";
+
+    SealNews(
+            SealSettings settings,
+            Appeal notices,
+            AuditLog audit,
+            SiemLog siem,
+            TransactionTemplate transaction,
+            Clock clock) {
+        this.settings = settings;
+        this.notices = notices;
+        this.audit = audit;
+        this.siem = siem;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    synchronized void newest(Stamp head) {
+        if (!logged.equals(head.hash())) {
+            logged = head.hash();
+            log.info("Seal {} has the hash {}", head.number(), head.hash());
+            siem.write("{\"time\":\"%s\",\"kind\":\"seal\",\"seal\":%s,\"hash\":\"%s\"}"
+                    .formatted(head.time(), head.number(), head.hash()));
+        }
+        tell(
+                "seal-",
+                "The audit log is sealed up to seal " + head.number(),
+                "Its hash is %s. Keep this message: an export must contain this seal.".formatted(head.hash()));
+    }
+
+    void broken(List<SealFault> faults) {
+        String first = faults.get(0).sentence();
+        log.warn("The seal of the audit log is broken. Faults: {}. {}", faults.size(), first);
+        audit.recordAtOnce(AuditEvent.of(AuditKind.SEAL_BROKEN, Starter.QUIESCE, "Found the seal broken")
+                .withComment(first));
+        tell("seal-broken-", "The seal of the audit log is broken", first);
+    }
+
+    private void tell(String topic, String what, String detail) {
+        String key = topic
+                + Instant.now(clock).getEpochSecond() / settings.notifyEvery().toSeconds();
+        try {
+            transaction.executeWithoutResult(status -> notices.tell(key, GROUPS, what, detail, "audit"));
+        } catch (DuplicateKeyException anotherEngineWasFaster) {
+            log.debug("another engine sends {}", key);
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package io.quiesce.seal;
+
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.basics.Sha256;
+import io.quiesce.seal.chain.Seal;
+import io.quiesce.seal.chain.Stamp;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads and writes the tables of the chain. It locks no row that anything but a seal writes. */
+@Component
+final class SealRows {
+
+    private static final int PART_BYTES = 512 * 1024;
+
+    private static final String UNSEALED =
+            "e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)";
+
+    private final JdbcClient jdbc;
+
+    SealRows(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** A seal, with the counters that the table's definition explains. */
+    record Link(Stamp stamp, long totalEvents, long lastEvent, long settled) {
+
+        static final Link BEFORE_FIRST = new Link(new Stamp(0, Instant.EPOCH, Seal.NO_PREVIOUS), 0, 0, 0);
+
+        long number() {
+            return stamp.number();
+        }
+    }
+
+    Link head() {
+        return jdbc.sql("select * from seal order by no desc fetch first row only")
+                .query(SealRows::link)
+                .optional()
+                .orElse(Link.BEFORE_FIRST);
+    }
+
+    boolean contains(Stamp stamp) {
+        return jdbc.sql("select * from seal where no = ?")
+                .param(stamp.number())
+                .query(SealRows::link)
+                .optional()
+                .filter(link -> link.stamp().hash().equals(stamp.hash()))
+                .isPresent();
+    }
+
+    private static Link link(ResultSet row, int index) throws SQLException {
+        Instant made = row.getObject("made_at", OffsetDateTime.class).toInstant();
+        return new Link(
+                new Stamp(row.getLong("no"), made, Sha256.of(row.getString("body"))),
+                row.getLong("total_events"),
+                row.getLong("last_event"),
+                row.getLong("settled"));
+    }
+
+    /** Returns the highest number of an event that was sealed before this time, or 0. */
+    long lastEventBefore(Instant time) {
+        return jdbc.sql("select last_event from seal where made_at < ? order by made_at desc fetch first row only")
+                .param(time.atOffset(ZoneOffset.UTC))
+                .query(Long.class)
+                .optional()
+                .orElse(0L);
+    }
+
+    List<AuditEntry> unsealedAfter(long number) {
+        return jdbc.sql("select e.* from audit_event e where %s order by e.no fetch first %d rows only"
+                        .formatted(UNSEALED, Seal.MAX_EVENTS))
+                .param(number)
+                .query(AuditEntry::read)
+                .list();
+    }
+
+    /** Returns the first unsealed events up to this number. */
+    List<Long> unsealedUpTo(long number, int atMost) {
+        String sql =
+                """
+                select e.no from audit_event e where e.no <= ? and not exists (
+                    select 1 from sealed_event s join seal on seal.no = s.seal_no where s.event_no = e.no)
+                order by e.no fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(atMost))
+                .param(number)
+                .query((row, index) -> row.getLong(1))
+                .list();
+    }
+
+    int countAfter(long number, int atMost) {
+        return jdbc.sql("select count(*) from (select no from audit_event where no > ? fetch first %d rows only) e"
+                        .formatted(atMost))
+                .param(number)
+                .query(Integer.class)
+                .single();
+    }
+
+    Set<Long> unsealedAmong(Collection<Long> events) {
+        Set<Long> unsealed = new HashSet<>(events);
+        if (!events.isEmpty()) {
+            jdbc.sql("select event_no from sealed_event where event_no in (:events)")
+                    .param("events", events)
+                    .query((row, index) -> row.getLong(1))
+                    .list()
+                    .forEach(unsealed::remove);
+        }
+        return unsealed;
+    }
+
+    boolean isRemoved(String run) {
+        return jdbc.sql("select removed from sealed_run where run_id = ?")
+                .param(run)
+                .query(Boolean.class)
+                .optional()
+                .orElse(false);
+    }
+
+    /** Call it in a transaction. The seal's number comes first: a second engine fails on it, so the chain never forks. */
+    void insert(Link link, Seal seal, String signature, List<SpooledRecord> records) {
+        jdbc.sql(
+                        """
+                        insert into seal (no, made_at, body, signature, total_events, last_event, settled)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
+                .params(seal.number(), seal.time().atOffset(ZoneOffset.UTC), seal.text(), signature)
+                .params(link.totalEvents(), link.lastEvent(), link.settled())
+                .update();
+        if (!seal.events().isEmpty()) {
+            List<Object[]> pairs = seal.events().stream()
+                    .map(event -> new Object[] {Long.valueOf(event.name()), seal.number()})
+                    .toList();
+            jdbc.sql("insert into sealed_event (event_no, seal_no) values :pairs")
+                    .param("pairs", pairs)
+                    .update();
+        }
+        records.forEach(this::insert);
+        for (String run : seal.removed()) {
+            jdbc.sql("delete from sealed_record where run_id = ?").param(run).update();
+            jdbc.sql("delete from sealed_run where run_id = ?").param(run).update();
+            insertRun(run, true);
+        }
+    }
+
+    private void insert(SpooledRecord record) {
+        insertRun(record.runId(), false);
+        try {
+            InputStream in = record.compressed();
+            byte[] bytes = in.readNBytes(PART_BYTES);
+            for (int part = 0; bytes.length > 0; part++) {
+                jdbc.sql("insert into sealed_record (run_id, part, bytes) values (?, ?, ?)")
+                        .params(record.runId(), part, bytes)
+                        .update();
+                bytes = in.readNBytes(PART_BYTES);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the temporary file of the run " + record.runId() + " cannot be read", e);
+        }
+    }
+
+    private void insertRun(String run, boolean removed) {
+        jdbc.sql("insert into sealed_run (run_id, removed) values (?, ?)")
+                .params(run, removed)
+                .update();
+    }
+
+    /** Returns the events that the database assigns to this seal. Twice as many as a seal holds are enough to tell. */
+    List<AuditEntry> eventsOf(long seal) {
+        String sql =
+                """
+                select e.* from sealed_event s join audit_event e on e.no = s.event_no
+                where s.seal_no = ? order by s.event_no fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(2 * Seal.MAX_EVENTS))
+                .param(seal)
+                .query(AuditEntry::read)
+                .list();
+    }
+
+    /** @param run empty for a seal */
+    record Stored(long seal, String run) {}
+
+    /** One statement, so that each record comes with its seal, also while an engine seals. */
+    List<Stored> stored() {
+        return jdbc.sql("select no, '' from seal union all select 0, run_id from sealed_record where part = 0")
+                .query((row, index) -> new Stored(row.getLong(1), row.getString(2)))
+                .list();
+    }
+
+    /** @param column {@code body} or {@code signature} */
+    String text(long seal, String column) {
+        return jdbc.sql("select " + column + " from seal where no = ?")
+                .param(seal)
+                .query(String.class)
+                .optional()
+                .orElse("");
+    }
+
+    Optional<byte[]> part(String run, int part) {
+        return jdbc.sql("select bytes from sealed_record where run_id = ? and part = ?")
+                .params(run, part)
+                .query((row, index) -> row.getBytes(1))
+                .optional();
+    }
+
+    long removedRuns() {
+        return jdbc.sql("select count(*) from sealed_run where removed")
+                .query(Long.class)
+                .single();
+    }
+}

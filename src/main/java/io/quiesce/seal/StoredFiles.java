@@ -1,0 +1,79 @@
+package io.quiesce.seal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.basics.Sha256;
+import io.quiesce.seal.chain.Seal;
+import io.quiesce.seal.chain.SealedFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.util.Enumeration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+
+/** The database as the files of an export. The lines of events are made from their rows, so a changed row shows. */
+record StoredFiles(SealRows rows) implements SealedFiles {
+
+    static String lineOf(AuditEntry event) {
+        return event.jsonLine() + "\n";
+    }
+
+    static String linesOf(List<AuditEntry> events) {
+        return events.stream().map(StoredFiles::lineOf).collect(Collectors.joining());
+    }
+
+    @Override
+    public List<String> names() {
+        return rows.stored().stream().flatMap(StoredFiles::namesOf).toList();
+    }
+
+    /** An id such as {@code ../x} must not become a path in an auditor's archive. */
+    private static Stream<String> namesOf(SealRows.Stored stored) {
+        long seal = stored.seal();
+        String run = stored.run();
+        if (run.isEmpty()) {
+            return Stream.of(SealedFiles.seal(seal), SealedFiles.signature(seal), SealedFiles.events(seal));
+        }
+        return Stream.of(SealedFiles.record(Seal.isWord(run) ? run : Sha256.of(run)));
+    }
+
+    @Override
+    public InputStream open(String name) throws IOException {
+        Optional<String> run = SealedFiles.runIn(name);
+        if (run.isPresent()) {
+            return new GZIPInputStream(partsOf(run.get()));
+        }
+        long seal = SealedFiles.numberIn(name).orElse(0L);
+        String text = name.equals(SealedFiles.events(seal))
+                ? linesOf(rows.eventsOf(seal))
+                : rows.text(seal, name.equals(SealedFiles.seal(seal)) ? "body" : "signature");
+        return new ByteArrayInputStream(text.getBytes(UTF_8));
+    }
+
+    /** Loads each part only when the reader reaches it. */
+    private InputStream partsOf(String run) {
+        Iterator<Optional<byte[]>> parts = IntStream.iterate(0, part -> part + 1)
+                .mapToObj(part -> rows.part(run, part))
+                .takeWhile(Optional::isPresent)
+                .iterator();
+        return new SequenceInputStream(new Enumeration<InputStream>() {
+            @Override
+            public boolean hasMoreElements() {
+                return parts.hasNext();
+            }
+
+            @Override
+            public InputStream nextElement() {
+                return new ByteArrayInputStream(parts.next().orElseThrow());
+            }
+        });
+    }
+}

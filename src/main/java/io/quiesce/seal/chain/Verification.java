@@ -1,0 +1,24 @@
+package io.quiesce.seal.chain;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of verifying a chain.
+ *
+ * @param faults the first {@value #MAX_FAULTS}; empty if the chain is intact
+ * @param head the newest seal that could be read
+ * @param records how many records are present
+ * @param removedRuns how many runs the clean-up has removed
+ * @param keys the fingerprints of the keys that have signed
+ */
+public record Verification(
+        List<SealFault> faults, @Nullable Stamp head, long events, long records, long removedRuns, List<String> keys) {
+
+    public static final int MAX_FAULTS = 100;
+
+    public Verification {
+        faults = faults.stream().limit(MAX_FAULTS).toList();
+        keys = List.copyOf(keys);
+    }
+}
