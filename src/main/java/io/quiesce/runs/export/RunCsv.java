@@ -80,7 +80,8 @@ public final class RunCsv {
         return moment == null ? "" : LOCAL.format(moment.atZone(zone));
     }
 
-    private static String cell(String text) {
+    /** Returns the text so that a spreadsheet shows all of it, and calculates nothing. */
+    public static String cell(String text) {
         return withoutFormula(VisibleText.in(text));
     }
 

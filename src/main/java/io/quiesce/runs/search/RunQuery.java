@@ -166,7 +166,7 @@ public record RunQuery(
     }
 
     /** A date without a time means the start of that day. As an upper bound it means the start of the next day. */
-    private static Optional<Instant> moment(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
+    public static Optional<Instant> moment(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         String value = given.get(name);
         if (value == null) {
             return Optional.empty();

@@ -16,6 +16,7 @@ public enum Privilege {
             "operator",
             "approver",
             "auditor"),
+    SEE_AUDIT("Only auditors and administrators may look at the audit log.", "auditor"),
     START("Only operators and administrators may start a run.", "operator"),
     ABORT("Only operators and administrators may abort a run.", "operator"),
     STEER_SERIES("Only operators and administrators may pause a series or skip its nodes.", "operator"),

@@ -34,6 +34,8 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
                 .addPathPatterns(
                         "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness")
                 .addPathPatterns(Routes.RUNS + "/**", Routes.CLUSTERS + "/**");
+        registry.addInterceptor(requiring(Privilege.SEE_AUDIT))
+                .addPathPatterns("/audit/**", "/audit.csv", "/audit.json");
     }
 
     private HandlerInterceptor requiring(Privilege privilege) {

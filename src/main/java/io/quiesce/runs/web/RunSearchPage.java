@@ -37,7 +37,7 @@ final class RunSearchPage {
     private static final int AT_ONCE = 500;
 
     /** Without this mark, a spreadsheet decodes the file with a legacy code page. */
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
+    static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private final RunSearch search;
     private final RunList runs;
