@@ -10,8 +10,9 @@ import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.access.directory.OneIdentity;
 import io.quiesce.access.directory.PasswordDirectory;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
@@ -52,18 +53,18 @@ public final class PasswordLogins {
      * @throws DirectoryRefusal if the directory is not available, or its person may not log in
      */
     public Optional<String> logIn(Door door, String typed, String password) {
-        AtomicReference<Optional<String>> user = new AtomicReference<>(Optional.empty());
+        List<String> accepted = new ArrayList<>();
         try {
-            throttle.accept(typed, LoginEvents.address(), () -> {
-                user.set(check(door, typed, password));
-                return user.get().isPresent();
-            });
+            throttle.accept(typed, LoginEvents.address(), () -> check(door, typed, password)
+                    .map(accepted::add)
+                    .isPresent());
         } catch (TooManyLogins busy) {
             events.failed(door, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
             throw busy;
         }
-        user.get().filter(id -> door != Door.PASSWORD_CHECK).ifPresent(id -> events.succeeded(door, id));
-        return user.get();
+        Optional<String> user = accepted.stream().findFirst();
+        user.filter(id -> door != Door.PASSWORD_CHECK).ifPresent(id -> events.succeeded(door, id));
+        return user;
     }
 
     private Optional<String> check(Door door, String typed, String password) {

@@ -62,7 +62,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     void nothingIsSetUpForLdap(@Autowired ApplicationContext application) {
         assertThat(application.getBeanNamesForType(ContextSource.class)).isEmpty();
         assertThat(application.containsBean("ldapConfirmations")).isFalse();
-        assertThat(as("admin").get("/actuator/health").body()).contains("db").doesNotContain("ldap");
+        assertThat(as("admin").get("/actuator/health").body()).contains("db").doesNotContain("\"ldap\"");
     }
 
     @Test

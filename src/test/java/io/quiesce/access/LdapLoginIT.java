@@ -16,7 +16,11 @@ import io.quiesce.audit.AuditEntry;
 import io.quiesce.basics.Json;
 import io.quiesce.runbooks.TestDiagrams;
 import io.quiesce.runbooks.questions.Respondent;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -26,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.ProcessEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +77,9 @@ class LdapLoginIT {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    ProcessEngine engine;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -122,6 +130,20 @@ class LdapLoginIT {
 
     private Browser token(String name) {
         return Browser.bearer(port, issuedTo(name).secret());
+    }
+
+    private CompletableFuture<?> eventStream(String token) {
+        engine.getRepositoryService()
+                .createDeployment()
+                .addClasspathResource("access/decide.bpmn20.xml")
+                .deploy();
+        String run =
+                engine.getRuntimeService().startProcessInstanceByKey("decide").getId();
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:%d/runs/%s/events".formatted(port, run)))
+                .header("Authorization", "Bearer " + token)
+                .build();
+        return HttpClient.newHttpClient().sendAsync(request, BodyHandlers.discarding());
     }
 
     private List<String> details(String person, String kind, String detail) {
@@ -242,7 +264,9 @@ class LdapLoginIT {
         directory.add("anna", "leads");
         Browser session = session("anna");
         Browser inCamunda = session("anna");
-        Browser token = token("anna");
+        String secret = issuedTo("anna").secret();
+        Browser token = Browser.bearer(port, secret);
+        CompletableFuture<?> stream = eventStream(secret);
 
         directory.fallSilent();
         await().atMost(SOON).until(() -> directory.waiting() > 0);
@@ -253,6 +277,7 @@ class LdapLoginIT {
         assertThat(waiting).isNotDone();
         assertStatus(503, waiting.join());
         assertThat(waiting.join().body()).contains("The directory is not available");
+        assertThat(stream).isNotDone();
 
         jdbc.sql("update directory_subject set confirmed_at = ? where user_id = 'anna'")
                 .param(OffsetDateTime.now().minusMinutes(16))
@@ -260,6 +285,7 @@ class LdapLoginIT {
         assertStatus(401, session.get(Routes.RUNS));
         assertStatus(401, inCamunda.get(PAGES_API + "/task"));
         assertStatus(401, token.get(Routes.RUNS));
+        await().atMost(SOON).until(stream::isDone);
         assertThat(Respondent.named("anna", identities).groups())
                 .as("what an approval in advance needs")
                 .containsOnly("approver");

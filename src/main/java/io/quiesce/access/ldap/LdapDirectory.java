@@ -38,6 +38,7 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.ldap.authentication.BindAuthenticator;
 
 /** Finds people and their groups with the search account, and checks a password by a bind. Thread-safe. */
+@SuppressWarnings("BanJNDI") // searches return attributes only, so no object is deserialised
 final class LdapDirectory implements PasswordDirectory {
 
     static final String SOURCE = "ldap";
@@ -188,14 +189,17 @@ final class LdapDirectory implements PasswordDirectory {
             String password = secrets.firstLine(settings.bindPassword(), "bind password");
             directory = connections.getContext(settings.bindDn(), password);
             T result = search.in(directory);
-            if (!trouble.getAndSet("").isEmpty()) {
+            if (!"".equals(trouble.getAndSet(""))) {
                 log.info("The directory {} is available again", settings.url());
             }
             return result;
         } catch (NamingException | org.springframework.ldap.NamingException | SecretUnavailable e) {
             String why = why(e, directory == null);
-            if (!trouble.getAndSet(why).equals(why)) {
-                log.warn("The directory {} is not available: {}. Local accounts still work.", settings.url(), why);
+            if (!why.equals(trouble.getAndSet(why))) {
+                log.warn(
+                        "The directory {} is not available, so only local accounts can use a password: {}",
+                        settings.url(),
+                        why);
             }
             throw DirectoryRefusal.unavailable();
         } finally {

@@ -33,6 +33,7 @@ import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.filter.OrderedRequestContextFilter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
@@ -163,6 +164,12 @@ class AccessConfiguration {
                 people.establishAdministrator(settings.resetAdmin());
             }
         };
+    }
+
+    /** Runs before Spring Security, so that a login knows its client's address. Jersey's own would run after it. */
+    @Bean
+    OrderedRequestContextFilter requestContextFilter() {
+        return new OrderedRequestContextFilter();
     }
 
     /** Runs before any filter that reads the body. */

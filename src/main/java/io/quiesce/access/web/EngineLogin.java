@@ -100,7 +100,7 @@ final class EngineLogin implements AuthenticationProvider {
         String typed = attempt.getName();
         String secret = Objects.toString(attempt.getCredentials(), "");
         if (Tokens.looksLikeOne(secret)) {
-            return tokenLogin(secret, typed::equals).orElseThrow(TokenNotActive::new);
+            return tokenLogin(secret, typed::equalsIgnoreCase).orElseThrow(TokenNotActive::new);
         }
         try {
             return passwords

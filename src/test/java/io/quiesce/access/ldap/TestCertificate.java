@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -24,10 +26,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** A self-signed certificate for one IP address, as PEM files and as a server's context. */
 record TestCertificate(Path file, Path key, SSLContext server) {
 
+    private static final Map<String, KeyPair> KEYS = new ConcurrentHashMap<>();
+
     static TestCertificate of(String address, Path folder) throws Exception {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(256);
-        KeyPair keys = generator.generateKeyPair();
+        // slapd cannot read Java's EC keys
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        KeyPair keys = KEYS.computeIfAbsent(address, any -> generator.generateKeyPair());
         X500Name name = new X500Name("CN=directory");
         Date from = Date.from(Instant.now().minus(Duration.ofDays(1)));
         Date until = Date.from(Instant.now().plus(Duration.ofDays(1)));
@@ -36,7 +41,7 @@ record TestCertificate(Path file, Path key, SSLContext server) {
                 .getCertificate(
                         new JcaX509v3CertificateBuilder(name, BigInteger.ONE, from, until, name, keys.getPublic())
                                 .addExtension(Extension.subjectAlternativeName, false, names)
-                                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
+                                .build(new JcaContentSignerBuilder("SHA256withRSA").build(keys.getPrivate())));
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("key", keys.getPrivate(), new char[0], new Certificate[] {certificate});
