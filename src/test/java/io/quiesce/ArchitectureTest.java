@@ -147,6 +147,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(
                         "io.quiesce.audit..",
                         "io.quiesce.access.directory..",
+                        "io.quiesce.access.oidc..",
                         "io.quiesce.access.tokens..",
                         "io.quiesce.database..",
                         "io.quiesce.transcript..",

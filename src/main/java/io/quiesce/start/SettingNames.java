@@ -24,6 +24,8 @@ final class SettingNames {
                     notices.answer-within notices.back-off notices.from notices.no-proxy notices.proxy notices.remind-after
                     notices.groups.GROUP.deputy notices.groups.GROUP.mail
                     notices.groups.GROUP.webhook notices.groups.GROUP.webhook-form
+                    oidc.ca-file oidc.client-id oidc.client-secret-command oidc.client-secret-env oidc.client-secret-file
+                    oidc.groups-claim oidc.issuer oidc.label oidc.name-claim oidc.scopes
                     plan.fresh-for
                     rabbit.boots-within rabbit.settles-within rabbit.waits-within
                     read-only.plan-timeout read-only.status-timeout

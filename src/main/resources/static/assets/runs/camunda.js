@@ -10,18 +10,25 @@ const opened = location.hash;
 
 const isLoggedIn = bar => bar.querySelector('.q-who') !== null;
 
-function logIn() {
+function loginPage() {
   const to = `/${location.href.slice(urlOf('').length).split('#')[0]}${opened}`;
-  location.replace(urlOf(`login?${new URLSearchParams({ to })}`));
+  return urlOf(`login?${new URLSearchParams({ to })}`);
 }
 
+const logIn = () => location.replace(loginPage());
+
 // Camunda shows its form when the session ends, and also to a person who may not use the application.
-function logInWhenTheSessionEnds() {
+// The form knows no single sign-on, so it gets a link to our page for whoever stays there.
+function leaveCamundasForm() {
   let form = null;
   new MutationObserver(async () => {
     const shown = document.forms.signinForm;
     if (shown && shown !== form) {
       form = shown;
+      const link = Object.assign(document.createElement('a'), {
+        href: loginPage(), target: '_self', className: 'btn btn-link btn-block', textContent: 'Go to the login page of Quiesce'
+      });
+      form.append(link);
       if (!isLoggedIn(await fetchBar())) {
         logIn();
       }
@@ -32,12 +39,13 @@ function logInWhenTheSessionEnds() {
 // RequireJS gives up on a plugin after 7 s, and the page then stays blank. The first request can take longer.
 window.require.config({ waitSeconds: 0 });
 
+leaveCamundasForm();
+
 try {
   const bar = await fetchBar();
   if (isLoggedIn(bar)) {
     loadStyle('runs/camunda.css');
     await showBar(bar);
-    logInWhenTheSessionEnds();
   } else {
     logIn();
   }

@@ -19,6 +19,7 @@ import io.quiesce.access.StatisticsFilter;
 import io.quiesce.access.WorkGroup;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.LoginEvents;
+import io.quiesce.access.oidc.OidcLogin;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.api.Routes;
@@ -96,6 +97,8 @@ class AccessConfiguration {
         "/tokens/**",
         Routes.ROOT + "/**",
         "/login",
+        OidcLogin.BEGIN,
+        OidcLogin.CALLBACK,
         "/logout"
     };
 
@@ -276,7 +279,7 @@ class AccessConfiguration {
                 // an ending event stream is dispatched once more, after its response is committed
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD, ASYNC)
                         .permitAll()
-                        .requestMatchers(paths("/login", "/logout", "/bar"))
+                        .requestMatchers(paths("/login", OidcLogin.BEGIN, OidcLogin.CALLBACK, "/logout", "/bar"))
                         .permitAll()
                         .anyRequest()
                         .authenticated())

@@ -2,38 +2,60 @@ package io.quiesce.access.web;
 
 import io.quiesce.access.TooManyLogins;
 import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.oidc.OidcFailure;
+import io.quiesce.access.oidc.OidcLogin;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.webapp.impl.security.auth.AuthenticationUtil;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.server.ResponseStatusException;
 
-/** Logs a person in to our own pages and, with the same session, to Tasklist and Cockpit. */
+/** Logs a person in to our own pages and, with the same session, to Tasklist, Cockpit and Admin. */
 @Controller
 final class LoginPage {
 
     private static final String WRONG = "This login was refused: the name or the password is wrong."
             + " After several wrong passwords the answer takes some seconds.";
 
+    private static final String STILL_AT_PROVIDER = "You are logged out of Quiesce, but may still be logged in at the"
+            + " provider of single sign-on. Close the browser before somebody else uses it.";
+
     private static final Pattern NOT_IN_ADDRESS = Pattern.compile("[^\\w%/?#&=+.~:;,@!$'()*-]+");
 
     private final ProcessEngine engine;
     private final EngineLogin login;
+    private final Optional<OidcLogin> oidc;
+    private final AuditLog audit;
     private final boolean lab;
 
-    LoginPage(ProcessEngine engine, EngineLogin login, @Value("${quiesce.lab:false}") boolean lab) {
+    LoginPage(
+            ProcessEngine engine,
+            EngineLogin login,
+            Optional<OidcLogin> oidc,
+            AuditLog audit,
+            @Value("${quiesce.lab:false}") boolean lab) {
         this.engine = engine;
         this.login = login;
+        this.oidc = oidc;
+        this.audit = audit;
         this.lab = lab;
     }
 
@@ -61,24 +83,81 @@ final class LoginPage {
             response.setStatus(HttpServletResponse.SC_UNAUTHORIZED);
             return page(to, WRONG, model);
         }
-        // start a new session, because an attacker may know the old session's id
-        AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, id.get()));
+        openSession(request, id.get());
         return "redirect:" + encoded(localPath(to));
     }
 
-    @PostMapping("/logout")
-    String logOut(HttpServletRequest request) {
-        HttpSession session = request.getSession(false);
-        if (session != null) {
-            session.invalidate();
+    /** Returns null after a redirect. A view would read braces in the provider's address as variables. */
+    @GetMapping(OidcLogin.BEGIN)
+    @Nullable
+    String goToProvider(
+            @RequestParam(defaultValue = "/") String to,
+            Model model,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
+        try {
+            response.sendRedirect(configured().begin(request, localPath(to)));
+            return null;
+        } catch (OidcFailure failure) {
+            response.setStatus(failure.status());
+            return page(to, failure.sentence(), model);
         }
-        return "redirect:/login";
+    }
+
+    @GetMapping(OidcLogin.CALLBACK)
+    String comeBack(Model model, HttpServletRequest request, HttpServletResponse response) {
+        String to = configured().target(request);
+        try {
+            configured().finish(request, user -> openSession(request, user));
+            return "redirect:" + encoded(to);
+        } catch (OidcFailure failure) {
+            response.setStatus(failure.status());
+            return page(to, failure.sentence(), model);
+        } catch (NotAdmitted refused) {
+            response.setStatus(HttpServletResponse.SC_FORBIDDEN);
+            return page(to, String.valueOf(refused.getMessage()), model);
+        }
+    }
+
+    /** Ends the session here first, and then at the provider: else the next person at this browser needs no password. */
+    @PostMapping("/logout")
+    String logOut(Model model, HttpServletRequest request, HttpServletResponse response) {
+        HttpSession session = request.getSession(false);
+        if (session == null) {
+            return "redirect:/login";
+        }
+        Optional<String> person = WebappSessionFilter.personIn(session, engine.getName());
+        Optional<String> idToken = oidc.flatMap(provider -> provider.idTokenIn(session));
+        session.invalidate();
+        person.ifPresent(user -> audit.recordAtOnce(AuditEvent.of(AuditKind.LOGOUT, user, "Logged out")));
+        if (idToken.isEmpty()) {
+            return "redirect:/login";
+        }
+        Optional<String> atProvider = configured().logoutAddress(idToken.get());
+        if (atProvider.isEmpty()) {
+            return page("/", STILL_AT_PROVIDER, model);
+        }
+        // the content security policy lets no form lead to another origin, not even by a redirect
+        response.setHeader("Refresh", "0; url=" + atProvider.get());
+        model.addAttribute("logout", atProvider.get());
+        return page("/", "", model);
+    }
+
+    private OidcLogin configured() {
+        return oidc.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+    }
+
+    /** Starts a new session, because an attacker may know the old session's id. */
+    private void openSession(HttpServletRequest request, String user) {
+        AuthenticationUtil.revalidateSession(request, AuthenticationUtil.createAuthentication(engine, user));
     }
 
     private String page(String to, String refusal, Model model) {
         model.addAttribute("to", localPath(to));
         model.addAttribute("refusal", refusal);
         model.addAttribute("lab", lab);
+        model.addAttribute("provider", oidc.isPresent() ? oidc.get().label() : "");
         return "login";
     }
 
