@@ -18,6 +18,8 @@ public final class Routes {
     public static final String QUESTION = QUESTIONS + "/{taskId}";
     public static final String ABORT = RUN + "/abort";
 
+    public static final String RELEASES = ROOT + "/releases";
+    public static final String RELEASE = RELEASES + "/{digest}";
     public static final String TOKENS = ROOT + "/tokens";
     public static final String TOKEN = TOKENS + "/{tokenId}";
 

@@ -1,5 +1,6 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
@@ -88,7 +89,7 @@ public record Approval(
     }
 
     /** Returns why this person may not approve the request; empty if the person may. */
-    public Optional<String> refusal(String person, Collection<String> groups, Instant now) {
+    public Optional<String> refusal(String person, Collection<String> groups, Instant now, SamePerson same) {
         ApprovalState state = state(now);
         if (state != ApprovalState.ASKED) {
             return Optional.of("Nobody can approve this any more: it is %s.".formatted(state.label()));
@@ -96,8 +97,8 @@ public record Approval(
         if (ServiceAccounts.isOne(groups)) {
             return Optional.of(ServiceAccounts.NO_PERSON);
         }
-        if (person.equals(askedBy)) {
-            return Optional.of("This needs another person than %s, who asked for it.".formatted(person));
+        if (same.isSame(askedBy, person)) {
+            return Optional.of("This needs another person than %s, who asked for it.".formatted(askedBy));
         }
         return groups.contains(APPROVER)
                 ? Optional.empty()

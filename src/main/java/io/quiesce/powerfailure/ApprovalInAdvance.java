@@ -50,6 +50,11 @@ final class ApprovalInAdvance implements StandingApproval {
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
     }
 
+    @Override
+    public boolean isOfTwoPeople() {
+        return true;
+    }
+
     /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */
     Verdict judge(String runId) {
         PowerFailureRuns.Outage outage = runs.lockOutage(runId).orElse(null);

@@ -1,5 +1,6 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
@@ -33,7 +33,7 @@ final class ShutdownRuns {
     private final Approvals approvals;
     private final Leases leases;
     private final Decisions decisions;
-    private final RuntimeService runtime;
+    private final RunbookVersions versions;
     private final Plans plans;
     private final SeriesStore series;
     private final PowerFailureRuns failures;
@@ -45,7 +45,7 @@ final class ShutdownRuns {
             Approvals approvals,
             Leases leases,
             Decisions decisions,
-            RuntimeService runtime,
+            RunbookVersions versions,
             Plans plans,
             SeriesStore series,
             PowerFailureRuns failures) {
@@ -55,7 +55,7 @@ final class ShutdownRuns {
         this.approvals = approvals;
         this.leases = leases;
         this.decisions = decisions;
-        this.runtime = runtime;
+        this.versions = versions;
         this.plans = plans;
         this.series = series;
         this.failures = failures;
@@ -132,6 +132,6 @@ final class ShutdownRuns {
                         .isPresent()) {
             variables.put("powerOffBackend", true);
         }
-        return runtime.startProcessInstanceByKey(runbook, variables).getId();
+        return versions.start(runbook, variables);
     }
 }

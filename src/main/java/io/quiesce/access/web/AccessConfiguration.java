@@ -88,6 +88,7 @@ class AccessConfiguration {
         "/audit/**",
         "/audit.csv",
         "/audit.json",
+        "/releases/**",
         "/bar",
         "/questions",
         "/start/**",

@@ -1,11 +1,9 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.basics.Json;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.folder.RunbookFiles;
-import io.quiesce.runbooks.forms.FormLists;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import java.util.List;
@@ -55,9 +53,16 @@ public final class DeployedDiagram {
      * @throws IllegalStateException if there is no such run
      */
     public Drawn of(String runId) {
-        String definitionId =
-                definitionOf(runId).orElseThrow(() -> new IllegalStateException("there is no run " + runId));
+        return ofVersion(versionOf(runId));
+    }
+
+    public Drawn ofVersion(String definitionId) {
         return read.computeIfAbsent(definitionId, this::read);
+    }
+
+    /** Like {@link #definitionOf}, for a run that must be active. */
+    public String versionOf(String runId) {
+        return definitionOf(runId).orElseThrow(() -> new IllegalStateException("there is no run " + runId));
     }
 
     /** Returns the id of a run's process definition; empty if the run is not active. */
@@ -76,24 +81,19 @@ public final class DeployedDiagram {
         return files;
     }
 
-    /** Whether two versions of a runbook differ at most in the inventory's lists in their forms. */
-    public boolean isSameRunbook(String definitionId, String otherId) {
-        return definitionId.equals(otherId) || withoutLists(definitionId).equals(withoutLists(otherId));
+    public RunbookContent contentOf(String definitionId) {
+        return new RunbookContent(filesOf(definitionId));
     }
 
-    /** A deleted version equals no other. Forms are compared as trees, since filling in lists formats them anew. */
-    private Map<String, Object> withoutLists(String definitionId) {
+    /** Whether two versions of a runbook have the same {@link RunbookContent}. A deleted version equals no other. */
+    public boolean isSameRunbook(String definitionId, String otherId) {
+        return definitionId.equals(otherId) || digest(definitionId).equals(digest(otherId));
+    }
+
+    private String digest(String definitionId) {
         var query = repository.getObject().createProcessDefinitionQuery().processDefinitionId(definitionId);
-        if (query.count() == 0) {
-            return Map.of("", definitionId);
-        }
-        Map<String, Object> files = new TreeMap<>(filesOf(definitionId));
-        files.replaceAll((name, file) -> name.endsWith("form") && file instanceof FileText form
-                ? Json.parse(FormLists.with(form.text(), List.of()))
-                        .<Object>map(tree -> tree)
-                        .orElse(form)
-                : file);
-        return files;
+        ProcessDefinition version = query.singleResult();
+        return version == null ? definitionId : contentOf(definitionId).digest(version.getKey());
     }
 
     private Drawn read(String definitionId) {

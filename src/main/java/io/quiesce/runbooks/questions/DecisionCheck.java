@@ -5,6 +5,8 @@ import static io.quiesce.transcript.decisions.Question.APPROVE_PLAN;
 import static io.quiesce.transcript.decisions.Question.CONFIRM_FORCE;
 import static io.quiesce.transcript.decisions.Question.RESOLVE_FAILURE;
 
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.basics.SamePerson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
@@ -56,6 +58,8 @@ public final class DecisionCheck {
     private final List<DecisionRule> rules;
     private final Work work;
     private final StepVariables variables;
+    private final SecondApprover secondApprover;
+    private final SamePerson same;
 
     DecisionCheck(
             Transcript transcript,
@@ -68,7 +72,7 @@ public final class DecisionCheck {
             Leases leases,
             List<DecisionRule> rules,
             Work work,
-            StepCatalogue steps) {
+            StepCatalogue steps, SecondApprover secondApprover, SamePerson same) {
         this.transcript = transcript;
         this.decisions = decisions;
         this.scopes = scopes;
@@ -80,6 +84,8 @@ public final class DecisionCheck {
         this.rules = List.copyOf(rules);
         this.work = work;
         this.variables = steps.variables();
+        this.secondApprover = secondApprover;
+        this.same = same;
     }
 
     public void answered(TaskEntity task, Choices choices) {
@@ -98,6 +104,9 @@ public final class DecisionCheck {
         Question question = question(task);
         if (question == CONFIRM_FORCE) {
             checkSecondPerson(runId, task, choice, person);
+        }
+        if (choice.equals(DrawnQuestion.APPROVE)) {
+            secondApprover.refusal(runId, person).ifPresent(DecisionCheck::refuse);
         }
         if (choices.forceful().contains(choice) && ServiceAccounts.isOne(person.groups())) {
             refuse(ServiceAccounts.NO_PERSON);
@@ -130,7 +139,7 @@ public final class DecisionCheck {
 
     private void checkSecondPerson(String runId, TaskEntity task, String choice, Respondent person) {
         SecondPerson second = new SecondPerson(
-                task.getName(), toConfirm.at(runId, task.getId()).map(ForcefulDecision::person));
+                task.getName(), toConfirm.at(runId, task.getId()).map(ForcefulDecision::person), same);
         second.refusal(choice, person.name(), person.groups()).ifPresent(DecisionCheck::refuse);
         if (second.isWhoAsked(person.name())) {
             transcript.note(runId, person.name(), "%s withdrew the request for force.".formatted(person.name()));
@@ -151,7 +160,7 @@ public final class DecisionCheck {
             String runId, TaskEntity task, String choice, DecisionScope scope, Respondent person, boolean isAlone) {
         Question question = question(task);
         Optional<Lease> lease = leases.ofRunIfAny(runId);
-        SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person));
+        SecondPerson second = new SecondPerson(task.getName(), lease.map(Lease::person), same);
         String runbook = lease.map(Lease::runbook).orElse("");
         for (DecisionRule rule : rules) {
             if (rule.isFor(question, runbook)) {

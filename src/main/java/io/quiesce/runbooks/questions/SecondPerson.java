@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
 import java.util.Collection;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * @param task the name of the task
  * @param requester who asked for the force; for a plan, who started the run; empty if there is nobody
  */
-record SecondPerson(String task, Optional<String> requester) {
+record SecondPerson(String task, Optional<String> requester, SamePerson same) {
 
     static final String CONFIRM = "confirm";
 
@@ -21,7 +22,7 @@ record SecondPerson(String task, Optional<String> requester) {
     private static final String APPROVER = "approver";
 
     boolean isWhoAsked(String person) {
-        return requester.filter(person::equals).isPresent();
+        return requester.filter(asked -> same.isSame(asked, person)).isPresent();
     }
 
     /** Returns why this person's answer is refused, as a sentence; empty if the answer counts. */
@@ -37,7 +38,7 @@ record SecondPerson(String task, Optional<String> requester) {
             return choice.equals(REFUSE)
                     ? Optional.empty()
                     : Optional.of(
-                            "The task '%s' needs another person than %s, who asked for it.".formatted(task, person));
+                            "The task '%s' needs another person than %s, who asked for it.".formatted(task, requester.get()));
         }
         if (!groups.contains(APPROVER)) {
             return Optional.of("The task '%s' needs somebody of the group '%s'; %s is in %s."

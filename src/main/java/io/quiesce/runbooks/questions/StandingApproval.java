@@ -8,6 +8,11 @@ public interface StandingApproval {
     /** Returns empty unless the run's current plan is covered. Runs in the transaction that reaches the approval. */
     Optional<Grant> covering(String runId);
 
+    /** Whether two people stand behind each grant, whoever has started the run. */
+    default boolean isOfTwoPeople() {
+        return false;
+    }
+
     /**
      * @param person who gave the approval
      * @param comment what the record says about it

@@ -38,6 +38,7 @@ public final class StandingApprovals {
     private final Plans plans;
     private final PlanViews views;
     private final Decisions decisions;
+    private final SecondApprover secondApprover;
 
     StandingApprovals(
             ObjectProvider<StandingApproval> approvals,
@@ -45,13 +46,14 @@ public final class StandingApprovals {
             Leases leases,
             Plans plans,
             PlanViews views,
-            Decisions decisions) {
+            Decisions decisions, SecondApprover secondApprover) {
         this.approvals = approvals;
         this.rules = List.copyOf(rules);
         this.leases = leases;
         this.plans = plans;
         this.views = views;
         this.decisions = decisions;
+        this.secondApprover = secondApprover;
     }
 
     /** Returns whether the plan is approved now. The token at the approval then has the answer, and may leave. */
@@ -67,6 +69,9 @@ public final class StandingApprovals {
         Optional<Grant> grant = approvals.stream()
                 .flatMap(approval -> approval.covering(runId).stream())
                 .filter(granted -> mayAnswer(granted.person(), token))
+                .filter(granted -> secondApprover
+                        .refusal(runId, Respondent.named(granted.person(), token.getProcessEngineServices().getIdentityService()))
+                        .isEmpty())
                 .findFirst()
                 .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));
         grant.ifPresent(granted -> {

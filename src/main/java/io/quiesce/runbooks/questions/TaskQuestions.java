@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
@@ -35,6 +37,8 @@ public final class TaskQuestions {
     private final ForceToConfirm toConfirm;
     private final Leases leases;
     private final List<DecisionRule> rules;
+    private final SecondApprover secondApprover;
+    private final SamePerson same;
     private final FormReader forms = new FormReader();
 
     TaskQuestions(
@@ -42,12 +46,14 @@ public final class TaskQuestions {
             KeptForce force,
             ForceToConfirm toConfirm,
             Leases leases,
-            List<DecisionRule> rules) {
+            List<DecisionRule> rules, SecondApprover secondApprover, SamePerson same) {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
         this.leases = leases;
         this.rules = List.copyOf(rules);
+        this.secondApprover = secondApprover;
+        this.same = same;
     }
 
     /**
@@ -79,7 +85,8 @@ public final class TaskQuestions {
         return toConfirm
                 .at(TaskRun.of(task), task.getId())
                 .map(ForcefulDecision::person)
-                .equals(Optional.of(person.name()));
+                .filter(asked -> same.isSame(asked, person.name()))
+.isPresent();
     }
 
     private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
@@ -87,12 +94,12 @@ public final class TaskQuestions {
         AskedForm form =
                 TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
         List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
-                .all().stream().map(choice -> withRuleRefusal(choice, task)).toList();
+                .all().stream().map(choice -> withRuleRefusal(choice, task, reader)).toList();
         Optional<String> whyNot =
                 mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
         if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
             SecondPerson second = new SecondPerson(
-                    task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person));
+                    task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person), same);
             String cost = cost(values.get(KeptForce.FORCE));
             choices = choices.stream()
                     .map(choice -> withCostIfConfirming(choice, cost))
@@ -112,7 +119,7 @@ public final class TaskQuestions {
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */
-    private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task) {
+    private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task, Respondent reader) {
         String runId = TaskRun.of(task);
         Question question = DecisionCheck.question(task);
         String runbook = leases.ofRunIfAny(runId).map(Lease::runbook).orElse("");
@@ -120,6 +127,9 @@ public final class TaskQuestions {
                 .filter(rule -> rule.isFor(question, runbook))
                 .flatMap(rule -> rule.whyNot(runId, choice.value()).stream())
                 .findFirst()
+                .or(() -> choice.value().equals(DrawnQuestion.APPROVE)
+                        ? secondApprover.whyNot(runId, reader)
+                        : Optional.empty())
                 .map(choice::refusedBecause)
                 .orElse(choice);
     }

@@ -1,12 +1,12 @@
 package io.quiesce.runbooks.readonly;
 
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
-import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -22,15 +22,15 @@ public final class ReadOnlyStarts {
 
     private static final List<String> OPERATOR = List.of("operator");
 
-    private final ObjectProvider<RuntimeService> runtime;
+    private final RunbookVersions versions;
     private final ObjectProvider<IdentityService> identity;
     private final ObjectProvider<RepositoryService> repository;
 
     ReadOnlyStarts(
-            ObjectProvider<RuntimeService> runtime,
+            RunbookVersions versions,
             ObjectProvider<IdentityService> identity,
             ObjectProvider<RepositoryService> repository) {
-        this.runtime = runtime;
+        this.versions = versions;
         this.identity = identity;
         this.repository = repository;
     }
@@ -64,8 +64,6 @@ public final class ReadOnlyStarts {
 
     /** Starts any run. The engine records the person as its starter, and checks the rights of an operator. */
     public String start(String runbook, Map<String, Object> variables, String person) {
-        return new Respondent(person, OPERATOR).acts(identity.getObject(), () -> runtime.getObject()
-                .startProcessInstanceByKey(runbook, variables)
-                .getId());
+        return new Respondent(person, OPERATOR).acts(identity.getObject(), () -> versions.start(runbook, variables));
     }
 }

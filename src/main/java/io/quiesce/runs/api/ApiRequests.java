@@ -1,5 +1,6 @@
 package io.quiesce.runs.api;
 
+import io.quiesce.api.Release;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -39,7 +40,7 @@ import org.springframework.web.servlet.view.json.MappingJackson2JsonView;
 final class ApiRequests implements WebMvcConfigurer, HandlerExceptionResolver, Ordered {
 
     private static final List<Class<?>> BODIES =
-            List.of(StartRequest.class, AnswerRequest.class, AbortRequest.class, TokenRequest.class);
+            List.of(StartRequest.class, AnswerRequest.class, AbortRequest.class, TokenRequest.class, Release.ReleaseRequest.class);
 
     @Override
     public void extendMessageConverters(List<HttpMessageConverter<?>> converters) {

@@ -22,7 +22,7 @@ public final class RunRefused extends RuntimeException {
         return new RunRefused(HttpStatus.NOT_FOUND, sentence);
     }
 
-    static RunRefused notAllowed(String sentence) {
+    public static RunRefused notAllowed(String sentence) {
         return new RunRefused(HttpStatus.FORBIDDEN, sentence);
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.notifications.channels.MissingAddresses;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
@@ -22,6 +23,7 @@ final class FrontPage {
     private final MissingAddresses addresses;
     private final Approvals approvals;
     private final PowerFailures failures;
+    private final EditedRunbooks edited;
 
     FrontPage(
             Overview overview,
@@ -29,23 +31,25 @@ final class FrontPage {
             RefusedAttempts refused,
             MissingAddresses addresses,
             Approvals approvals,
-            PowerFailures failures) {
+            PowerFailures failures, EditedRunbooks edited) {
         this.overview = overview;
         this.notDeployed = notDeployed;
         this.refused = refused;
         this.addresses = addresses;
         this.approvals = approvals;
         this.failures = failures;
+        this.edited = edited;
     }
 
     /**
-     * Shows the front page. A user who may not look at runs sees only the files that are not deployed.
+     * Shows the front page. A user who may not look at runs sees only what is not deployed or released.
      *
      * @param all whether long lists are shown in full
      */
     @GetMapping("/")
     String home(@RequestParam(defaultValue = "false") boolean all, Model model, Visitor visitor) {
         model.addAttribute("notDeployed", notDeployed.now());
+        model.addAttribute("unreleased", edited.waiting());
         if (visitor.mayView()) {
             model.addAttribute("now", overview.now(all));
             model.addAttribute("refusedTimers", refused.ofTimers());

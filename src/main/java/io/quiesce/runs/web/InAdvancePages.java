@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.basics.SamePerson;
 import io.quiesce.powerfailure.Approval;
 import io.quiesce.powerfailure.ApprovalRequests;
 import io.quiesce.powerfailure.Approvals;
@@ -32,13 +33,15 @@ final class InAdvancePages {
     private final PowerFailures failures;
     private final ZoneId zone;
     private final Clock clock;
+    private final SamePerson same;
 
-    InAdvancePages(Approvals approvals, ApprovalRequests requests, PowerFailures failures, ZoneId zone, Clock clock) {
+    InAdvancePages(Approvals approvals, ApprovalRequests requests, PowerFailures failures, ZoneId zone, Clock clock, SamePerson same) {
         this.approvals = approvals;
         this.requests = requests;
         this.failures = failures;
         this.zone = zone;
         this.clock = clock;
+        this.same = same;
     }
 
     @GetMapping("/in-advance")
@@ -48,6 +51,7 @@ final class InAdvancePages {
         openThenPast.addAll(approvals.past());
         model.addAttribute("approvals", openThenPast);
         model.addAttribute("failures", failures);
+        model.addAttribute("same", same);
         model.addAttribute("moment", Instant.now(clock));
         model.addAttribute("clusters", failures.clusters());
         model.addAttribute("areTold", requests.areTold());
@@ -97,7 +101,7 @@ final class InAdvancePages {
 
     @PostMapping("/in-advance/{no}/approve")
     String approve(@PathVariable long no, Visitor visitor) {
-        find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock)).ifPresent(why -> {
+        find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock), same).ifPresent(why -> {
             throw RunRefused.notNow(why);
         });
         if (!requests.approve(no, visitor.person())) {

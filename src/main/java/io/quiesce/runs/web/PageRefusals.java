@@ -18,6 +18,7 @@ import org.springframework.web.servlet.ModelAndView;
             RunSearchPage.class,
             RunPages.class,
             InAdvancePages.class,
+            ReleasePages.class,
             NextRunPage.class,
             StartPage.class
         })

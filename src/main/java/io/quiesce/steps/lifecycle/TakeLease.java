@@ -1,5 +1,6 @@
 package io.quiesce.steps.lifecycle;
 
+import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
@@ -134,6 +135,7 @@ final class TakeLease implements JavaDelegate {
     private final ChildRuns children;
     private final Inventory inventory;
     private final InventoryInForce inForce;
+    private final SecondPersonGuard secondPerson;
 
     TakeLease(
             StartCheck check,
@@ -146,7 +148,7 @@ final class TakeLease implements JavaDelegate {
             List<LockTaken> listeners,
             ChildRuns children,
             Inventory inventory,
-            InventoryInForce inForce) {
+            InventoryInForce inForce, SecondPersonGuard secondPerson) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -158,6 +160,7 @@ final class TakeLease implements JavaDelegate {
         this.listeners = listeners;
         this.inventory = inventory;
         this.inForce = inForce;
+        this.secondPerson = secondPerson;
     }
 
     @Override
@@ -172,6 +175,11 @@ final class TakeLease implements JavaDelegate {
         inForce.catchUp();
         ProcessDefinition definition = ((ExecutionEntity) execution).getProcessDefinition();
         StartCheck.CheckedStart start = check.check(definition, given(execution));
+        secondPerson.checkStart(
+                definition,
+                start.variables().cluster(),
+                start.readOnly().isPresent(),
+                Respondent.current(execution.getProcessEngineServices()));
         take(execution, definition, start.variables(), start.readOnly());
         values.keepStart(runId, start.furtherFields());
     }

@@ -8,6 +8,8 @@ public enum StepFailureReason implements FailureReason {
     PLAN_NOT_APPROVED,
     /** The run is plan-only or a status run, so it can send no change. */
     READ_ONLY_RUN,
+    /** The cluster needs a second person, and nobody has released the edited runbook. */
+    NOT_RELEASED,
     /** The stored plan or its fingerprint is not the approved one. */
     PLAN_ALTERED,
     /** The plan is not for the cluster that the run has locked. */

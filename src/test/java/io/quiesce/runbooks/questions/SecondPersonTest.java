@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class SecondPersonTest {
 
-    private static final SecondPerson ASKED_BY_OLGA = new SecondPerson("Confirm force", Optional.of("olga"));
+    private static final SecondPerson ASKED_BY_OLGA = new SecondPerson("Confirm force", Optional.of("olga"), String::equalsIgnoreCase);
 
     private static Optional<String> refusal(String choice, String person, String... groups) {
         return ASKED_BY_OLGA.refusal(choice, person, Set.of(groups));
@@ -25,6 +25,7 @@ class SecondPersonTest {
     void isNeverTheOneWhoAsked() {
         assertThat(refusal("confirm", "olga", "approver"))
                 .contains("The task 'Confirm force' needs another person than olga, who asked for it.");
+        assertThat(refusal("confirm", "Olga", "approver")).isNotEmpty();
         assertThat(refusal("", "olga", "approver")).isNotEmpty();
     }
 
@@ -47,7 +48,7 @@ class SecondPersonTest {
 
     @Test
     void hasNothingToConfirmWhereNobodyAsked() {
-        assertThat(new SecondPerson("Confirm force", Optional.empty()).refusal("confirm", "bert", Set.of("approver")))
+        assertThat(new SecondPerson("Confirm force", Optional.empty(), String::equals).refusal("confirm", "bert", Set.of("approver")))
                 .get()
                 .asString()
                 .startsWith("Nobody has asked for force");

@@ -1,0 +1,56 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.basics.SamePerson;
+import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.basics.Starter;
+import java.util.Optional;
+
+/**
+ * Who has started a run on a cluster that needs a second person, and so cannot approve its plan. Pure.
+ *
+ * <p>After a timer, any person may approve: two people stand behind the runbook that has it. So may any person after the
+ * report of a power supply, for the battery leaves no time to find two.
+ *
+ * @param login with an empty name if nobody was logged in, as in a batch of the engine
+ */
+public record RunStarter(Respondent login) {
+
+    private static final String POWER_SUPPLY = "powersupply";
+    private static final String RULE = "This cluster needs a second person. ";
+
+    /** Returns why nobody could approve a plan of this starter; empty if somebody can. */
+    public Optional<String> whyNobody() {
+        if (login.name().isEmpty()) {
+            return Optional.of(RULE + "A person must start the run, and nobody was logged in at its start.");
+        }
+        return ServiceAccounts.isOne(login.groups())
+                ? Optional.of(RULE + "A person must start the run, and %s is a service account.".formatted(login.name()))
+                : Optional.empty();
+    }
+
+    /** Returns why this person may not approve; empty if the person may. */
+    Optional<String> refusal(Respondent person, SamePerson same) {
+        if (person.name().isEmpty()) {
+            return Optional.of(RULE + "Nobody is logged in.");
+        }
+        if (ServiceAccounts.isOne(person.groups())) {
+            return Optional.of(ServiceAccounts.NO_PERSON);
+        }
+        if (same.isSame(login.name(), person.name())) {
+            return Optional.of(RULE + "%s started the run, so another person must approve.".formatted(login.name()));
+        }
+        return isPowerSupply() ? Optional.empty() : whyNobody();
+    }
+
+    /** Tells every reader of the question who cannot approve; empty if no person is ruled out. */
+    String sentence() {
+        if (Starter.isAutomatic(login.name()) || isPowerSupply()) {
+            return "";
+        }
+        return whyNobody().orElse("%s started the run, and cannot approve it.".formatted(login.name()));
+    }
+
+    private boolean isPowerSupply() {
+        return login.groups().contains(POWER_SUPPLY);
+    }
+}

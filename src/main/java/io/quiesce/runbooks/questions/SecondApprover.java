@@ -1,0 +1,60 @@
+package io.quiesce.runbooks.questions;
+
+import io.quiesce.approval.ClusterRules;
+import io.quiesce.basics.SamePerson;
+import io.quiesce.lease.Leases;
+import java.util.Optional;
+import org.camunda.bpm.engine.IdentityService;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/**
+ * Applies the rule {@code second-person} to the answer {@code approve}, at any task: in a runbook without a plan, that
+ * answer alone lets changes pass.
+ */
+@Component
+public final class SecondApprover {
+
+    private final ClusterRules rules;
+    private final Leases leases;
+    private final SamePerson same;
+    private final ObjectProvider<IdentityService> identity;
+    private final ObjectProvider<StandingApproval> standing;
+
+    SecondApprover(
+            ClusterRules rules,
+            Leases leases,
+            SamePerson same,
+            ObjectProvider<IdentityService> identity,
+            ObjectProvider<StandingApproval> standing) {
+        this.rules = rules;
+        this.leases = leases;
+        this.same = same;
+        this.identity = identity;
+        this.standing = standing;
+    }
+
+    /** Returns a sentence on who cannot approve the run's plan; an empty one if the rule excludes no person. */
+    public String sentence(String runId) {
+        return starter(runId).map(RunStarter::sentence).orElse("");
+    }
+
+    /** Returns why this person may not approve; empty if the person may. */
+    Optional<String> whyNot(String runId, Respondent person) {
+        return starter(runId).flatMap(starter -> starter.refusal(person, same));
+    }
+
+    /** Like {@link #whyNot}, in the transaction of an approval. What two people have approved needs no third. */
+    Optional<String> refusal(String runId, Respondent person) {
+        return whyNot(runId, person).filter(any -> standing.stream()
+                .filter(StandingApproval::isOfTwoPeople)
+                .flatMap(approval -> approval.covering(runId).stream())
+                .noneMatch(grant -> grant.person().equals(person.name())));
+    }
+
+    private Optional<RunStarter> starter(String runId) {
+        return leases.ofRunIfAny(runId)
+                        .filter(lease -> rules.of(lease.cluster()).secondPerson())
+                        .map(lease -> new RunStarter(Respondent.named(lease.person(), identity.getObject())));
+    }
+}

@@ -1,0 +1,75 @@
+package io.quiesce.runbooks.release;
+
+import io.quiesce.basics.SamePerson;
+import io.quiesce.basics.ServiceAccounts;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Who stands behind one content of a runbook. That takes two people: its editor, and an approver. Nobody knows who wrote
+ * to a folder or used a service account, so such content takes two approvers. Pure.
+ *
+ * @param editors the logins that have deployed the content
+ * @param editorsInPerson those of them that are people
+ */
+public record ReleaseState(List<String> editors, List<String> editorsInPerson, List<Signature> signatures) {
+
+    private static final String APPROVER = "approver";
+
+    public enum SignatureKind {
+        /** Another person must follow. */
+        FIRST,
+        FINAL,
+        /** The content came with this or an earlier version of Quiesce. */
+        SHIPPED
+    }
+
+    public record Signature(SignatureKind kind, String person, Instant at, String comment) {}
+
+    public ReleaseState {
+        editors = List.copyOf(editors);
+        editorsInPerson = List.copyOf(editorsInPerson);
+        signatures = List.copyOf(signatures);
+    }
+
+    /** How many approvers must still release it. */
+    public int missing() {
+        if (signatures.stream().anyMatch(signature -> signature.kind() != SignatureKind.FIRST)) {
+            return 0;
+        }
+        return people().findAny().isPresent() ? 1 : 2;
+    }
+
+    /** Returns why this person may not release it; empty if the person may. */
+    public Optional<String> refusal(String person, Collection<String> groups, SamePerson same) {
+        if (missing() == 0) {
+            return Optional.of("This content is released already.");
+        }
+        if (ServiceAccounts.isOne(groups)) {
+            return Optional.of(ServiceAccounts.NO_PERSON);
+        }
+        Optional<String> editor =
+                editors.stream().filter(login -> same.isSame(login, person)).findFirst();
+        if (editor.isPresent()) {
+            return editor.map("A release needs another person than %s, who deployed this content."::formatted);
+        }
+        if (!groups.contains(APPROVER)) {
+            return Optional.of("A release needs somebody of the group '%s'.".formatted(APPROVER));
+        }
+        return other(person, same).isPresent()
+                ? Optional.empty()
+                : people().findFirst().map("The second release needs another person than %s."::formatted);
+    }
+
+    /** Returns somebody with whom this person would be two. */
+    Optional<String> other(String person, SamePerson same) {
+        return people().filter(login -> !same.isSame(login, person)).findFirst();
+    }
+
+    private Stream<String> people() {
+        return Stream.concat(editorsInPerson.stream(), signatures.stream().map(Signature::person));
+    }
+}

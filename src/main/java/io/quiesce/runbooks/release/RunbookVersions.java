@@ -1,0 +1,125 @@
+package io.quiesce.runbooks.release;
+
+import org.camunda.bpm.engine.RuntimeService;
+import io.quiesce.approval.ClusterRules;
+import io.quiesce.basics.Starter;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.RunbookContent;
+import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.release.ReleaseState.SignatureKind;
+import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Tells whether a version of a runbook is shipped, released or neither. Checks no rights. Thread-safe. */
+@Component
+public final class RunbookVersions {
+
+    public enum Standing {
+        SHIPPED,
+        RELEASED,
+        UNRELEASED
+    }
+
+    private record Content(String digest, boolean isInJar) {}
+
+    private final ObjectProvider<ProcessEngine> engine;
+    private final DeployedDiagram diagrams;
+    private final ReleaseRows rows;
+    private final ClusterRules rules;
+
+    /** By the id of the definition, which never changes. */
+    private final Map<String, Content> contents = new ConcurrentHashMap<>();
+
+    RunbookVersions(
+            ObjectProvider<ProcessEngine> engine, DeployedDiagram diagrams, ReleaseRows rows, ClusterRules rules) {
+        this.engine = engine;
+        this.diagrams = diagrams;
+        this.rows = rows;
+        this.rules = rules;
+    }
+
+    public Standing standing(String definitionId) {
+        Content content = content(definitionId);
+        if (content.isInJar() || rows.has(content.digest(), SignatureKind.SHIPPED)) {
+            return Standing.SHIPPED;
+        }
+        return rows.has(content.digest(), SignatureKind.FINAL) ? Standing.RELEASED : Standing.UNRELEASED;
+    }
+
+    /** Lets a shipped version stay one for its runs, although an upgrade brings other files. */
+    public void rememberIfShipped(String definitionId) {
+        Content content = content(definitionId);
+        if (content.isInJar() && !rows.has(content.digest(), SignatureKind.SHIPPED)) {
+            rows.add(content.digest(), SignatureKind.SHIPPED, Starter.QUIESCE, "");
+        }
+    }
+
+    /**
+     * Starts a run that no person has chosen, under the current login, and returns its id. On a cluster that needs a
+     * second person it takes the newest version that needs no release: an edit must not stop a shutdown on batteries.
+     */
+    public String start(String runbook, Map<String, Object> variables) {
+        RuntimeService runtime = engine.getObject().getRuntimeService();
+        return releasedFor(String.valueOf(variables.get("cluster")), runbook)
+                .map(version -> runtime.startProcessInstanceById(version, variables))
+                .orElseGet(() -> runtime.startProcessInstanceByKey(runbook, variables))
+                .getId();
+    }
+
+    private Optional<String> releasedFor(String cluster, String runbook) {
+        return rules.of(cluster).secondPerson()
+                ? newestFirst(runbook).stream()
+                        .map(ProcessDefinition::getId)
+                        .filter(id -> standing(id) != Standing.UNRELEASED)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    public String digest(String definitionId) {
+        return content(definitionId).digest();
+    }
+
+    public DrawnRunbook drawn(String definitionId) {
+        return read(any -> diagrams.ofVersion(definitionId).runbook());
+    }
+
+    public RunbookContent files(String definitionId) {
+        return read(any -> diagrams.contentOf(definitionId));
+    }
+
+    List<ProcessDefinition> newestFirst(String runbook) {
+        return read(engine -> engine.getRepositoryService()
+                .createProcessDefinitionQuery()
+                .processDefinitionKey(runbook)
+                .withoutTenantId()
+                .orderByProcessDefinitionVersion()
+                .desc()
+                .list());
+    }
+
+    ProcessDefinition definition(String id) {
+        return read(engine -> engine.getRepositoryService().getProcessDefinition(id));
+    }
+
+    /** A person who may start or release a runbook needs no right to read its deployment. */
+    <T> T read(Function<ProcessEngine, T> query) {
+        ProcessEngine running = engine.getObject();
+        return new Respondent("", List.of()).acts(running.getIdentityService(), () -> query.apply(running));
+    }
+
+    private Content content(String definitionId) {
+        return contents.computeIfAbsent(definitionId, id -> {
+            RunbookContent files = files(id);
+            return new Content(
+                    files.digest(definition(id).getKey()), files.edited().isEmpty());
+        });
+    }
+}

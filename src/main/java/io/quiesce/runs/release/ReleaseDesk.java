@@ -1,0 +1,82 @@
+package io.quiesce.runs.release;
+
+import io.quiesce.api.Release;
+import io.quiesce.api.Release.ReleaseContent;
+import io.quiesce.api.Release.Releaser;
+import io.quiesce.basics.SamePerson;
+import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.release.EditedRunbooks;
+import io.quiesce.runbooks.release.EditedRunbooks.Edit;
+import io.quiesce.runbooks.release.ReleaseState;
+import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runs.control.RunAbort;
+import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.runs.visitor.Visitor;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Answers the requests about releases. Thread-safe. */
+@Component
+public final class ReleaseDesk {
+
+    private final EditedRunbooks edited;
+    private final RunbookVersions versions;
+    private final SamePerson same;
+
+    ReleaseDesk(EditedRunbooks edited, RunbookVersions versions, SamePerson same) {
+        this.edited = edited;
+        this.versions = versions;
+        this.same = same;
+    }
+
+    public List<Release> list(Visitor visitor) {
+        return edited.all().stream().map(edit -> body(edit, visitor, null)).toList();
+    }
+
+    public Release read(String digest, Visitor visitor) {
+        Edit edit = find(digest);
+        String version = edit.definitionId();
+        return body(edit, visitor, ReleaseContents.of(versions.drawn(version), versions.files(version)));
+    }
+
+    /** @throws RunRefused if this person may not release it */
+    public void release(String digest, String comment, Visitor visitor) {
+        // PostgreSQL cannot store a zero byte in text
+        String text = comment.replace("\0", "").strip();
+        if (text.length() > RunAbort.MAX_REASON) {
+            throw RunRefused.wrong(
+                    "The comment has %d characters, expected up to %d.".formatted(text.length(), RunAbort.MAX_REASON));
+        }
+        Edit edit = find(digest);
+        edited.release(edit, new Respondent(visitor.person(), visitor.groups()), text)
+                .map(why -> "%s, version %d: %s".formatted(edit.runbook(), edit.version(), why))
+                .ifPresent(why -> {
+                    throw edited.state(edit).missing() == 0 ? RunRefused.notNow(why) : RunRefused.notAllowed(why);
+                });
+    }
+
+    private Edit find(String digest) {
+        return edited.all().stream()
+                .filter(edit -> edit.digest().equals(digest))
+                .findFirst()
+                .orElseThrow(() -> RunRefused.unknown("edited runbook in use with the digest", digest));
+    }
+
+    private Release body(Edit edit, Visitor visitor, @Nullable ReleaseContent content) {
+        ReleaseState state = edited.state(edit);
+        return new Release(
+                edit.digest(),
+                edit.runbook(),
+                edit.name(),
+                edit.version(),
+                edit.clusters(),
+                state.editors(),
+                state.signatures().stream()
+                        .map(signature -> new Releaser(signature.person(), signature.at(), signature.comment()))
+                        .toList(),
+                state.missing(),
+                state.refusal(visitor.person(), visitor.groups(), same).orElse(""),
+                content);
+    }
+}
