@@ -279,6 +279,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         String path = "/releases/" + listed("hosts-look").digest();
 
         assertThat(tryToStart("hosts-look", Map.of()).message()).contains(NOT_RELEASED, path);
+        assertThat(page("operator", "/start/hosts-look?cluster=hosts")).contains(path, "disabled");
         assertThat(engine().frontForAnEditor()).contains("Not released", path);
         assertThat(page("approver", "/releases")).contains(path, "deployed by edith");
         assertThat(page("approver", path)).contains("command = check-host", "&lt;serviceTask", "Release this runbook");

@@ -95,7 +95,7 @@ public final class RunbookVersions {
         return read(any -> diagrams.contentOf(definitionId));
     }
 
-    List<ProcessDefinition> newestFirst(String runbook) {
+    public List<ProcessDefinition> newestFirst(String runbook) {
         return read(engine -> engine.getRepositoryService()
                 .createProcessDefinitionQuery()
                 .processDefinitionKey(runbook)

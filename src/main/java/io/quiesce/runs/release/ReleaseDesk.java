@@ -1,5 +1,7 @@
 package io.quiesce.runs.release;
 
+import io.quiesce.runbooks.release.RunbookVersions.Standing;
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.api.Release;
 import io.quiesce.api.Release.ReleaseContent;
 import io.quiesce.api.Release.Releaser;
@@ -23,11 +25,13 @@ public final class ReleaseDesk {
     private final EditedRunbooks edited;
     private final RunbookVersions versions;
     private final SamePerson same;
+    private final ClusterRules rules;
 
-    ReleaseDesk(EditedRunbooks edited, RunbookVersions versions, SamePerson same) {
+    ReleaseDesk(EditedRunbooks edited, RunbookVersions versions, SamePerson same, ClusterRules rules) {
         this.edited = edited;
         this.versions = versions;
         this.same = same;
+        this.rules = rules;
     }
 
     public List<Release> list(Visitor visitor) {
@@ -54,6 +58,23 @@ public final class ReleaseDesk {
                 .ifPresent(why -> {
                     throw edited.state(edit).missing() == 0 ? RunRefused.notNow(why) : RunRefused.notAllowed(why);
                 });
+    }
+
+    /**
+     * What a person should know before a start.
+     *
+     * @param unreleased the digest of the content that must be released first; empty if there is none
+     */
+    public record BeforeStart(boolean needsSecondApprover, String unreleased) {}
+
+    public BeforeStart beforeStart(String runbook, String cluster) {
+        if (!rules.of(cluster).secondPerson()) {
+            return new BeforeStart(false, "");
+        }
+        String version = versions.newestFirst(runbook).get(0).getId();
+        return new BeforeStart(
+                versions.drawn(version).outline().hasApproval(),
+                versions.standing(version) == Standing.UNRELEASED ? versions.digest(version) : "");
     }
 
     private Edit find(String digest) {

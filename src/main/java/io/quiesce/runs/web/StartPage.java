@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.runs.release.ReleaseDesk;
 import io.quiesce.plan.Remedy;
 import io.quiesce.runs.control.NextRunStarter;
 import io.quiesce.runs.control.StartButtons;
@@ -33,12 +34,14 @@ final class StartPage {
     private final StartButtons buttons;
     private final StartFormReader forms;
     private final NextRunStarter starter;
+    private final ReleaseDesk releases;
 
-    StartPage(StartableRunbooks startable, StartButtons buttons, StartFormReader forms, NextRunStarter starter) {
+    StartPage(StartableRunbooks startable, StartButtons buttons, StartFormReader forms, NextRunStarter starter, ReleaseDesk releases) {
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
         this.starter = starter;
+        this.releases = releases;
     }
 
     @GetMapping("/start/{key}")
@@ -83,8 +86,8 @@ final class StartPage {
                 .orElseThrow();
     }
 
-    private static ModelAndView page(StartableRunbook runbook, StartForm form) {
-        return new ModelAndView("start", Map.of("runbook", runbook, "form", form));
+    private ModelAndView page(StartableRunbook runbook, StartForm form) {
+        return new ModelAndView("start", Map.of("runbook", runbook, "form", form, "rule", releases.beforeStart(runbook.key(), form.cluster())));
     }
 
     /** Both names are known ones by now, and need no escaping. */
