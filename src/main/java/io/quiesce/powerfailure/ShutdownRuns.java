@@ -1,6 +1,5 @@
 package io.quiesce.powerfailure;
 
-import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Lease;
@@ -8,6 +7,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.series.TurnState;

@@ -44,7 +44,8 @@ class ApprovalTest {
 
     @Test
     void needsAnApproverWhoDidNotAskForIt() {
-        assertThat(asked(false).refusal("alan", APPROVERS, NOW, String::equalsIgnoreCase)).isEmpty();
+        assertThat(asked(false).refusal("alan", APPROVERS, NOW, String::equalsIgnoreCase))
+                .isEmpty();
         assertThat(asked(false).refusal("Olga", APPROVERS, NOW, String::equalsIgnoreCase))
                 .hasValueSatisfying(why -> assertThat(why).contains("another person than olga"));
         assertThat(asked(false).refusal("omar", List.of("operator"), NOW, String::equalsIgnoreCase))
@@ -53,14 +54,17 @@ class ApprovalTest {
 
     @Test
     void cannotBeApprovedByAServiceAccount() {
-        assertThat(asked(false).refusal("ci", List.of("approver", ServiceAccounts.GROUP), NOW, String::equalsIgnoreCase))
+        assertThat(asked(false)
+                        .refusal("ci", List.of("approver", ServiceAccounts.GROUP), NOW, String::equalsIgnoreCase))
                 .contains(ServiceAccounts.NO_PERSON);
     }
 
     @Test
     void cannotBeApprovedOnceItNoLongerWaits() {
-        assertThat(approved(null).refusal("anna", APPROVERS, NOW, String::equalsIgnoreCase)).isPresent();
-        assertThat(asked(false).refusal("alan", APPROVERS, LATER, String::equalsIgnoreCase)).isPresent();
+        assertThat(approved(null).refusal("anna", APPROVERS, NOW, String::equalsIgnoreCase))
+                .isPresent();
+        assertThat(asked(false).refusal("alan", APPROVERS, LATER, String::equalsIgnoreCase))
+                .isPresent();
     }
 
     @Test

@@ -284,7 +284,8 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(page("approver", "/releases")).contains(path, "deployed by edith");
         assertThat(page("approver", path)).contains("command = check-host", "&lt;serviceTask", "Release this runbook");
         assertThat(page("operator", path)).doesNotContain("Release this runbook");
-        Release shown = Json.read("a release", desk("auditor").get(Routes.ROOT + path).body(), Release.class);
+        Release shown =
+                Json.read("a release", desk("auditor").get(Routes.ROOT + path).body(), Release.class);
         assertThat(shown.content().files()).extracting(EditedFile::name).containsExactly("hosts-look.bpmn");
         assertThat(shown.clusters()).containsExactly("hosts");
 
@@ -293,7 +294,8 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
                     .isEqualTo(403);
         }
         assertThat(AuditInMemory.entries(jdbc, AuditKind.REFUSED))
-                .anyMatch(entry -> entry.person().equals("edith") && entry.text().contains("hosts-look"));
+                .anyMatch(
+                        entry -> entry.person().equals("edith") && entry.text().contains("hosts-look"));
         assertThat(desk("approver").post(path + "?comment=read", null).status()).isEqualTo(302);
         assertThat(release("solo", "hosts-look").status()).isEqualTo(409);
 
@@ -311,8 +313,8 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     @Test
     void aRunbookFromAFolderNeedsTwoApproversAndKeepsItsReleaseWithOtherLists() throws IOException {
         write(folder.resolve("watched/hosts-reboot-host.bpmn"), edited("hosts-reboot-host", "in the watched folder"));
-        await().atMost(Duration.ofMinutes(1)).until(() -> find("hosts-reboot-host")
-                .isPresent());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> find("hosts-reboot-host").isPresent());
         Map<String, Object> node = Map.of("node", "db-2", "planOnly", true);
 
         assertThat(release("solo", "hosts-reboot-host").body().path("missing").asInt())
@@ -324,7 +326,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
 
         Path file = folder.resolve("inventory.yml");
         write(file, Files.readString(file).replace("name: db-1", "name: db-9"));
-reload();
+        reload();
 
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> listed("hosts-reboot-host").version() > before.version());
@@ -492,7 +494,8 @@ reload();
     }
 
     private List<Release> releases() {
-        return List.of(Json.read("releases", desk("auditor").get(Routes.RELEASES).body(), Release[].class));
+        return List.of(
+                Json.read("releases", desk("auditor").get(Routes.RELEASES).body(), Release[].class));
     }
 
     private Optional<Release> find(String runbook) {

@@ -28,10 +28,12 @@ public record RunbookContent(Map<String, FileText> files) {
     /** Read at the first use. A folder that overrides the jar is an editor's work. */
     private static final class InJar {
 
-        static final Map<String, String> SCRIPTS = ShippedFiles.inJar().readScripts().texts();
+        static final Map<String, String> SCRIPTS =
+                ShippedFiles.inJar().readScripts().texts();
 
         static final Set<String> DIAGRAMS_AND_FORMS = Stream.of(
-                        ShippedFiles.inJar().readDiagrams(), ShippedFiles.inJar().readForms())
+                        ShippedFiles.inJar().readDiagrams(),
+                        ShippedFiles.inJar().readForms())
                 .flatMap(files -> files.texts().entrySet().stream())
                 .map(file -> digest(file.getKey(), file.getValue()))
                 .collect(Collectors.toUnmodifiableSet());

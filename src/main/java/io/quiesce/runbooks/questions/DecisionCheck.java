@@ -5,11 +5,10 @@ import static io.quiesce.transcript.decisions.Question.APPROVE_PLAN;
 import static io.quiesce.transcript.decisions.Question.CONFIRM_FORCE;
 import static io.quiesce.transcript.decisions.Question.RESOLVE_FAILURE;
 
-import io.quiesce.runbooks.rules.model.DrawnQuestion;
-import io.quiesce.basics.SamePerson;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
+import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.execution.GivenByCall;
 import io.quiesce.execution.Work;
@@ -21,6 +20,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.DecisionScopes.Covered;
 import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Answer;
@@ -72,7 +72,9 @@ public final class DecisionCheck {
             Leases leases,
             List<DecisionRule> rules,
             Work work,
-            StepCatalogue steps, SecondApprover secondApprover, SamePerson same) {
+            StepCatalogue steps,
+            SecondApprover secondApprover,
+            SamePerson same) {
         this.transcript = transcript;
         this.decisions = decisions;
         this.scopes = scopes;

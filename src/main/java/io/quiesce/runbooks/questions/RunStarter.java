@@ -24,7 +24,8 @@ public record RunStarter(Respondent login) {
             return Optional.of(RULE + "A person must start the run, and nobody was logged in at its start.");
         }
         return ServiceAccounts.isOne(login.groups())
-                ? Optional.of(RULE + "A person must start the run, and %s is a service account.".formatted(login.name()))
+                ? Optional.of(
+                        RULE + "A person must start the run, and %s is a service account.".formatted(login.name()))
                 : Optional.empty();
     }
 

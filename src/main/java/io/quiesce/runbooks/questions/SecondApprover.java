@@ -54,7 +54,7 @@ public final class SecondApprover {
 
     private Optional<RunStarter> starter(String runId) {
         return leases.ofRunIfAny(runId)
-                        .filter(lease -> rules.of(lease.cluster()).secondPerson())
-                        .map(lease -> new RunStarter(Respondent.named(lease.person(), identity.getObject())));
+                .filter(lease -> rules.of(lease.cluster()).secondPerson())
+                .map(lease -> new RunStarter(Respondent.named(lease.person(), identity.getObject())));
     }
 }

@@ -37,8 +37,8 @@ record SecondPerson(String task, Optional<String> requester, SamePerson same) {
         if (isWhoAsked(person)) {
             return choice.equals(REFUSE)
                     ? Optional.empty()
-                    : Optional.of(
-                            "The task '%s' needs another person than %s, who asked for it.".formatted(task, requester.get()));
+                    : Optional.of("The task '%s' needs another person than %s, who asked for it."
+                            .formatted(task, requester.get()));
         }
         if (!groups.contains(APPROVER)) {
             return Optional.of("The task '%s' needs somebody of the group '%s'; %s is in %s."

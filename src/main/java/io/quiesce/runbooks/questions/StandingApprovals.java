@@ -46,7 +46,8 @@ public final class StandingApprovals {
             Leases leases,
             Plans plans,
             PlanViews views,
-            Decisions decisions, SecondApprover secondApprover) {
+            Decisions decisions,
+            SecondApprover secondApprover) {
         this.approvals = approvals;
         this.rules = List.copyOf(rules);
         this.leases = leases;
@@ -70,7 +71,11 @@ public final class StandingApprovals {
                 .flatMap(approval -> approval.covering(runId).stream())
                 .filter(granted -> mayAnswer(granted.person(), token))
                 .filter(granted -> secondApprover
-                        .refusal(runId, Respondent.named(granted.person(), token.getProcessEngineServices().getIdentityService()))
+                        .refusal(
+                                runId,
+                                Respondent.named(
+                                        granted.person(),
+                                        token.getProcessEngineServices().getIdentityService()))
                         .isEmpty())
                 .findFirst()
                 .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));

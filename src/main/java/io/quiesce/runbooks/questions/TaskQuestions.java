@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.questions;
 
-import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.lease.Lease;
@@ -9,6 +8,7 @@ import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.runbooks.forms.FormValues;
 import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.transcript.decisions.ForceToConfirm;
 import io.quiesce.transcript.decisions.ForcefulDecision;
 import io.quiesce.transcript.decisions.Question;
@@ -46,7 +46,9 @@ public final class TaskQuestions {
             KeptForce force,
             ForceToConfirm toConfirm,
             Leases leases,
-            List<DecisionRule> rules, SecondApprover secondApprover, SamePerson same) {
+            List<DecisionRule> rules,
+            SecondApprover secondApprover,
+            SamePerson same) {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
@@ -86,7 +88,7 @@ public final class TaskQuestions {
                 .at(TaskRun.of(task), task.getId())
                 .map(ForcefulDecision::person)
                 .filter(asked -> same.isSame(asked, person.name()))
-.isPresent();
+                .isPresent();
     }
 
     private TaskQuestion question(TaskEntity task, CommandContext context, boolean mayWork, Respondent reader) {
@@ -94,7 +96,9 @@ public final class TaskQuestions {
         AskedForm form =
                 TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
         List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
-                .all().stream().map(choice -> withRuleRefusal(choice, task, reader)).toList();
+                .all().stream()
+                        .map(choice -> withRuleRefusal(choice, task, reader))
+                        .toList();
         Optional<String> whyNot =
                 mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
         if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {

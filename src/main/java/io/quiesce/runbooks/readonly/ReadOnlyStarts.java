@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.readonly;
 
-import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.runbooks.release.RunbookVersions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -127,13 +127,10 @@ public final class EditedRunbooks {
 
     /** A deleted login may have been a service account. */
     private boolean isPerson(String login) {
-        return versions.read(engine -> engine.getIdentityService()
-                                .createUserQuery()
-                                .userId(login)
-                                .count()
-                        > 0
-                && !ServiceAccounts.isOne(
-                        Respondent.named(login, engine.getIdentityService()).groups()));
+        return versions.read(engine ->
+                engine.getIdentityService().createUserQuery().userId(login).count() > 0
+                        && !ServiceAccounts.isOne(Respondent.named(login, engine.getIdentityService())
+                                .groups()));
     }
 
     /** The engine lists a status runbook as not startable, like a phase. */

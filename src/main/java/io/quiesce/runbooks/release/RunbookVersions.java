@@ -1,6 +1,5 @@
 package io.quiesce.runbooks.release;
 
-import org.camunda.bpm.engine.RuntimeService;
 import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.Starter;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;

@@ -1,6 +1,5 @@
 package io.quiesce.runs.api;
 
-import io.quiesce.api.Release;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.MismatchedInputException;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import io.quiesce.api.AbortRequest;
 import io.quiesce.api.AnswerRequest;
 import io.quiesce.api.Refusal;
+import io.quiesce.api.Release;
 import io.quiesce.api.Routes;
 import io.quiesce.api.StartRequest;
 import io.quiesce.api.TokenRequest;
@@ -39,8 +39,12 @@ import org.springframework.web.servlet.view.json.MappingJackson2JsonView;
 @Component
 final class ApiRequests implements WebMvcConfigurer, HandlerExceptionResolver, Ordered {
 
-    private static final List<Class<?>> BODIES =
-            List.of(StartRequest.class, AnswerRequest.class, AbortRequest.class, TokenRequest.class, Release.ReleaseRequest.class);
+    private static final List<Class<?>> BODIES = List.of(
+            StartRequest.class,
+            AnswerRequest.class,
+            AbortRequest.class,
+            TokenRequest.class,
+            Release.ReleaseRequest.class);
 
     @Override
     public void extendMessageConverters(List<HttpMessageConverter<?>> converters) {

@@ -21,7 +21,9 @@ final class ReleaseContents {
     static ReleaseContent of(DrawnRunbook runbook, RunbookContent content) {
         return new ReleaseContent(
                 runbook.outline().hasApproval(),
-                runbook.differences().stream().flatMap(ReleaseContents::sentences).toList(),
+                runbook.differences().stream()
+                        .flatMap(ReleaseContents::sentences)
+                        .toList(),
                 runbook.outline().acts().stream()
                         .map(act -> new DrawnCommand(act.name(), act.step().name(), inputs(act)))
                         .toList(),

@@ -1,16 +1,16 @@
 package io.quiesce.runs.release;
 
-import io.quiesce.runbooks.release.RunbookVersions.Standing;
-import io.quiesce.approval.ClusterRules;
 import io.quiesce.api.Release;
 import io.quiesce.api.Release.ReleaseContent;
 import io.quiesce.api.Release.Releaser;
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.SamePerson;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.EditedRunbooks.Edit;
 import io.quiesce.runbooks.release.ReleaseState;
 import io.quiesce.runbooks.release.RunbookVersions;
+import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;

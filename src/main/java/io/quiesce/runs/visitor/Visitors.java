@@ -29,7 +29,8 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
     /** Editors see no runs, but they may open the front page: it lists what is not deployed or released. */
     @Override
     public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(requiring(Privilege.SEE_FRONT_PAGE)).addPathPatterns("/", "/releases/**", Routes.RELEASES + "/**");
+        registry.addInterceptor(requiring(Privilege.SEE_FRONT_PAGE))
+                .addPathPatterns("/", "/releases/**", Routes.RELEASES + "/**");
         registry.addInterceptor(requiring(Privilege.SEE_RUNS))
                 .addPathPatterns(
                         "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness")

@@ -1,10 +1,10 @@
 package io.quiesce.runs.web;
 
-import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.notifications.channels.MissingAddresses;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.runbooks.deploy.NotDeployed;
+import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runs.overview.Overview;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RefusedAttempts;
@@ -31,7 +31,8 @@ final class FrontPage {
             RefusedAttempts refused,
             MissingAddresses addresses,
             Approvals approvals,
-            PowerFailures failures, EditedRunbooks edited) {
+            PowerFailures failures,
+            EditedRunbooks edited) {
         this.overview = overview;
         this.notDeployed = notDeployed;
         this.refused = refused;

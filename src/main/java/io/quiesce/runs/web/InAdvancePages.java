@@ -35,7 +35,13 @@ final class InAdvancePages {
     private final Clock clock;
     private final SamePerson same;
 
-    InAdvancePages(Approvals approvals, ApprovalRequests requests, PowerFailures failures, ZoneId zone, Clock clock, SamePerson same) {
+    InAdvancePages(
+            Approvals approvals,
+            ApprovalRequests requests,
+            PowerFailures failures,
+            ZoneId zone,
+            Clock clock,
+            SamePerson same) {
         this.approvals = approvals;
         this.requests = requests;
         this.failures = failures;
@@ -101,9 +107,10 @@ final class InAdvancePages {
 
     @PostMapping("/in-advance/{no}/approve")
     String approve(@PathVariable long no, Visitor visitor) {
-        find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock), same).ifPresent(why -> {
-            throw RunRefused.notNow(why);
-        });
+        find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock), same)
+                .ifPresent(why -> {
+                    throw RunRefused.notNow(why);
+                });
         if (!requests.approve(no, visitor.person())) {
             throw RunRefused.notNow("Somebody else was faster.");
         }

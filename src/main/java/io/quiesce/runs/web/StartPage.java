@@ -1,11 +1,11 @@
 package io.quiesce.runs.web;
 
-import io.quiesce.runs.release.ReleaseDesk;
 import io.quiesce.plan.Remedy;
 import io.quiesce.runs.control.NextRunStarter;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.StartableRunbooks;
+import io.quiesce.runs.release.ReleaseDesk;
 import io.quiesce.runs.start.StartForm;
 import io.quiesce.runs.start.StartFormReader;
 import io.quiesce.runs.visitor.Privilege;
@@ -36,7 +36,12 @@ final class StartPage {
     private final NextRunStarter starter;
     private final ReleaseDesk releases;
 
-    StartPage(StartableRunbooks startable, StartButtons buttons, StartFormReader forms, NextRunStarter starter, ReleaseDesk releases) {
+    StartPage(
+            StartableRunbooks startable,
+            StartButtons buttons,
+            StartFormReader forms,
+            NextRunStarter starter,
+            ReleaseDesk releases) {
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
@@ -87,7 +92,9 @@ final class StartPage {
     }
 
     private ModelAndView page(StartableRunbook runbook, StartForm form) {
-        return new ModelAndView("start", Map.of("runbook", runbook, "form", form, "rule", releases.beforeStart(runbook.key(), form.cluster())));
+        return new ModelAndView(
+                "start",
+                Map.of("runbook", runbook, "form", form, "rule", releases.beforeStart(runbook.key(), form.cluster())));
     }
 
     /** Both names are known ones by now, and need no escaping. */

@@ -69,8 +69,9 @@ final class SecondPersonGuard implements ActGuard {
 
     private Optional<String> unreleased(String version, String cluster) {
         return versions.standing(version) == Standing.UNRELEASED
-                ? Optional.of("%s needs a second person, and this edited runbook is not released. An approver can release it at /releases/%s."
-                        .formatted(cluster, versions.digest(version)))
+                ? Optional.of(
+                        "%s needs a second person, and this edited runbook is not released. An approver can release it at /releases/%s."
+                                .formatted(cluster, versions.digest(version)))
                 : Optional.empty();
     }
 

@@ -1,6 +1,5 @@
 package io.quiesce.steps.lifecycle;
 
-import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
@@ -15,6 +14,7 @@ import io.quiesce.lease.LockTaken;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.reload.InventoryInForce;
+import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.StartRefused;
@@ -148,7 +148,8 @@ final class TakeLease implements JavaDelegate {
             List<LockTaken> listeners,
             ChildRuns children,
             Inventory inventory,
-            InventoryInForce inForce, SecondPersonGuard secondPerson) {
+            InventoryInForce inForce,
+            SecondPersonGuard secondPerson) {
         this.check = check;
         this.leases = leases;
         this.values = values;

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class RunbookContentTest {
 
     private static final String NOOUT = "scripts/ceph/set-noout.py";
-    private static final String FORM = "{\"components\": [{\"properties\": {\"quiesce\": \"clusters\"}, \"values\": %s}]}";
+    private static final String FORM =
+            "{\"components\": [{\"properties\": {\"quiesce\": \"clusters\"}, \"values\": %s}]}";
 
     /** Names and texts alternate. */
     private static RunbookContent content(String... files) {

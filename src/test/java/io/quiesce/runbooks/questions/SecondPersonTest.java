@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class SecondPersonTest {
 
-    private static final SecondPerson ASKED_BY_OLGA = new SecondPerson("Confirm force", Optional.of("olga"), String::equalsIgnoreCase);
+    private static final SecondPerson ASKED_BY_OLGA =
+            new SecondPerson("Confirm force", Optional.of("olga"), String::equalsIgnoreCase);
 
     private static Optional<String> refusal(String choice, String person, String... groups) {
         return ASKED_BY_OLGA.refusal(choice, person, Set.of(groups));
@@ -48,7 +49,8 @@ class SecondPersonTest {
 
     @Test
     void hasNothingToConfirmWhereNobodyAsked() {
-        assertThat(new SecondPerson("Confirm force", Optional.empty(), String::equals).refusal("confirm", "bert", Set.of("approver")))
+        assertThat(new SecondPerson("Confirm force", Optional.empty(), String::equals)
+                        .refusal("confirm", "bert", Set.of("approver")))
                 .get()
                 .asString()
                 .startsWith("Nobody has asked for force");
