@@ -41,6 +41,9 @@ public record Bar(List<Link> pages, List<Link> applications) {
             pages.add(link("Runs", "/runs", shown, 0));
             pages.add(link("Questions", "/questions", shown, questions));
         }
+        if (visitor.has(Privilege.SEE_AUDIT)) {
+            pages.add(link("Audit", "/audit", shown, 0));
+        }
         List<Link> applications = Stream.of("Tasklist", "Cockpit", "Admin")
                 .filter(name -> mayUse.test(id(name)))
                 .map(name -> link(name, "/camunda/app/" + id(name) + "/default/", shown, 0))

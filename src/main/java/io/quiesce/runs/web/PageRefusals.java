@@ -16,6 +16,7 @@ import org.springframework.web.servlet.ModelAndView;
             FrontPage.class,
             CheckNowForm.class,
             RunSearchPage.class,
+            AuditPage.class,
             RunPages.class,
             InAdvancePages.class,
             ReleasePages.class,

@@ -22,6 +22,13 @@ class BarTest {
     }
 
     @Test
+    void leadsAnAuditorToTheAuditLog() {
+        Bar bar = Bar.of(new Visitor("aude", Set.of("auditor")), "cockpit"::equals, 0, "/audit");
+
+        assertThat(bar.pages()).endsWith(new Link("Audit", "/audit", true, 0));
+    }
+
+    @Test
     void hasOnlyTheLinksThatAPersonMayFollow() {
         Bar bar = Bar.of(new Visitor("edda", Set.of("editor")), "cockpit"::equals, 0, "/camunda/app/cockpit/default/");
 

@@ -1,0 +1,168 @@
+package io.quiesce.runs.audit;
+
+import io.quiesce.audit.AuditCategory;
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.runs.audit.IndexWalk.Position;
+import io.quiesce.runs.visitor.RunRefused;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * Finds entries of the audit log, newest first. Thread-safe.
+ *
+ * <p>A page takes the same time however long the log is. Counts stop at {@link #MAX_COUNTED}. A search that no single
+ * index answers covers the {@link #RECENT} newest entries of its period and says so, unless it asks for the whole.
+ */
+@Component
+public final class AuditSearch {
+
+    static final int PAGE = 200;
+    static final int MAX_COUNTED = 1_000;
+    static final int RECENT = 20_000;
+
+    /** @param kind the value of the parameter; empty for all kinds */
+    public record Tab(String kind, String label, long count, boolean more) {
+
+        public String countText() {
+            return String.format(Locale.ENGLISH, more ? "%,d+" : "%,d", count);
+        }
+    }
+
+    /**
+     * @param tabs the matches of each kind, on all pages
+     * @param older whether another page follows
+     * @param searchedSince present if earlier entries of the period were not searched
+     */
+    public record Found(List<Tab> tabs, List<AuditEntry> entries, boolean older, Optional<Instant> searchedSince) {
+
+        public String lastNumber() {
+            return Long.toString(entries.get(entries.size() - 1).no());
+        }
+    }
+
+    private final JdbcClient jdbc;
+
+    AuditSearch(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** @throws RunRefused if the search continues after an entry that does not exist */
+    public Found page(AuditQuery asked) {
+        Optional<Instant> since = searchLimit(asked);
+        AuditQuery query = since.map(asked::since).orElse(asked);
+        List<IndexWalk> walks = IndexWalk.overMatches(jdbc, query);
+        List<Tab> tabs = tabs(walks);
+        List<Long> numbers = take(query.has("before") ? shown(query) : shown(query, walks), PAGE + 1);
+        return new Found(
+                tabs, entries(numbers.subList(0, Math.min(PAGE, numbers.size()))), numbers.size() > PAGE, since);
+    }
+
+    /**
+     * Returns all matches in batches, the last of which is empty. Entries that are newer than this call are left out.
+     *
+     * @throws RunRefused if the search continues after an entry that does not exist
+     */
+    public Supplier<List<AuditEntry>> all(AuditQuery query) {
+        List<IndexWalk> walks = shown(query);
+        walks.forEach(IndexWalk::ahead);
+        return () -> entries(take(walks, PAGE));
+    }
+
+    private Optional<Instant> searchLimit(AuditQuery query) {
+        if (query.has("whole") || IndexWalk.needsNoRows(query)) {
+            return Optional.empty();
+        }
+        return jdbc.sql("select happened_at from audit_event where happened_at >= ? and happened_at < ?"
+                        + " order by happened_at desc limit 1 offset " + RECENT)
+                .param(query.from().orElse(Instant.EPOCH).atOffset(ZoneOffset.UTC))
+                .param(query.to().orElse(Instant.parse("9999-01-01T00:00:00Z")).atOffset(ZoneOffset.UTC))
+                .query((row, index) -> row.getObject(1, OffsetDateTime.class).toInstant())
+                .optional()
+                .filter(limit -> count(IndexWalk.overCandidates(jdbc, query).stream()) > MAX_COUNTED);
+    }
+
+    private static List<Tab> tabs(List<IndexWalk> walks) {
+        List<Tab> tabs = new ArrayList<>();
+        for (AuditCategory category : AuditCategory.values()) {
+            long count = count(walks.stream().filter(walk -> walk.category() == category));
+            tabs.add(new Tab(category.value(), category.label(), Math.min(count, MAX_COUNTED), count > MAX_COUNTED));
+        }
+        long all = tabs.stream().mapToLong(Tab::count).sum();
+        tabs.add(0, new Tab("", "All", all, tabs.stream().anyMatch(Tab::more)));
+        return tabs;
+    }
+
+    private static long count(Stream<IndexWalk> walks) {
+        return walks.flatMap(walk -> walk.ahead().stream())
+                .map(Position::no)
+                .distinct()
+                .count();
+    }
+
+    private List<IndexWalk> shown(AuditQuery query) {
+        List<IndexWalk> walks = shown(query, IndexWalk.overMatches(jdbc, query));
+        if (query.has("before")) {
+            Position last = jdbc.sql("select happened_at, no from audit_event where no = ?")
+                    .param(Long.parseLong(query.value("before")))
+                    .query(Position.OF_ROW)
+                    .optional()
+                    .orElseThrow(() -> RunRefused.unknown("entry", query.value("before")));
+            walks.forEach(walk -> walk.startAfter(last));
+        }
+        return walks;
+    }
+
+    private static List<IndexWalk> shown(AuditQuery query, List<IndexWalk> walks) {
+        return walks.stream().filter(walk -> query.shows(walk.category())).toList();
+    }
+
+    /** Merges the walks, and returns the numbers of the next entries. */
+    private static List<Long> take(List<IndexWalk> walks, int atMost) {
+        List<Long> numbers = new ArrayList<>();
+        while (numbers.size() < atMost) {
+            List<Deque<Position>> open = walks.stream()
+                    .map(IndexWalk::ahead)
+                    .filter(ahead -> !ahead.isEmpty())
+                    .toList();
+            if (open.isEmpty()) {
+                break;
+            }
+            long newest = open.stream()
+                    .map(Deque::getFirst)
+                    .min(Position.NEWEST_FIRST)
+                    .orElseThrow()
+                    .no();
+            // two walks find an entry whose person is also its second person
+            open.stream().filter(ahead -> ahead.getFirst().no() == newest).forEach(Deque::removeFirst);
+            numbers.add(newest);
+        }
+        return numbers;
+    }
+
+    private List<AuditEntry> entries(List<Long> numbers) {
+        if (numbers.isEmpty()) {
+            return List.of();
+        }
+        return jdbc
+                .sql("select * from audit_event where no in (:numbers)")
+                .param("numbers", numbers)
+                .query(AuditEntry::read)
+                .list()
+                .stream()
+                .sorted(Comparator.comparing(AuditEntry::at)
+                        .thenComparingLong(AuditEntry::no)
+                        .reversed())
+                .toList();
+    }
+}

@@ -1,0 +1,24 @@
+package io.quiesce.runs.audit;
+
+import io.quiesce.Postgres;
+import io.quiesce.transcript.TestRows;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+@Tag("matrix")
+class AuditSearchOnPostgresIT extends AuditSearchTest {
+
+    @Override
+    DataSource database() {
+        String url = Postgres.empty().url();
+        TestRows.migrate(new DriverManagerDataSource(url), "latest");
+        return new SingleConnectionDataSource(url, true);
+    }
+
+    @Override
+    String series(int count) {
+        return "generate_series(1, %d) x".formatted(count);
+    }
+}
