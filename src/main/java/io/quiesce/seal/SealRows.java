@@ -26,9 +26,6 @@ final class SealRows {
 
     private static final int PART_BYTES = 512 * 1024;
 
-    private static final String UNSEALED =
-            "e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)";
-
     private final JdbcClient jdbc;
 
     SealRows(JdbcClient jdbc) {
@@ -46,7 +43,7 @@ final class SealRows {
     }
 
     Link head() {
-        return jdbc.sql("select * from seal order by no desc fetch first row only")
+        return jdbc.sql("select * from seal where no = (select max(no) from seal)")
                 .query(SealRows::link)
                 .optional()
                 .orElse(Link.BEFORE_FIRST);
@@ -72,7 +69,7 @@ final class SealRows {
 
     /** Returns the highest number of an event that was sealed before this time, or 0. */
     long lastEventBefore(Instant time) {
-        return jdbc.sql("select last_event from seal where made_at < ? order by made_at desc fetch first row only")
+        return jdbc.sql("select last_event from seal where no = (select max(no) from seal where made_at < ?)")
                 .param(time.atOffset(ZoneOffset.UTC))
                 .query(Long.class)
                 .optional()
@@ -80,22 +77,28 @@ final class SealRows {
     }
 
     List<AuditEntry> unsealedAfter(long number) {
-        return jdbc.sql("select e.* from audit_event e where %s order by e.no fetch first %d rows only"
-                        .formatted(UNSEALED, Seal.MAX_EVENTS))
+        String sql =
+                """
+                select e.* from audit_event e
+                where e.no > ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
+                order by e.no fetch first %d rows only""";
+        return jdbc.sql(sql.formatted(Seal.MAX_EVENTS))
                 .param(number)
                 .query(AuditEntry::read)
                 .list();
     }
 
-    /** Returns the first unsealed events up to this number. */
-    List<Long> unsealedUpTo(long number, int atMost) {
+    /** Returns events that no seal will ever cover: too old for the next one, or assigned to one that does not exist. */
+    List<Long> strayEvents(long settled, int atMost) {
         String sql =
                 """
-                select e.no from audit_event e where e.no <= ? and not exists (
-                    select 1 from sealed_event s join seal on seal.no = s.seal_no where s.event_no = e.no)
-                order by e.no fetch first %d rows only""";
+                select e.no from audit_event e
+                where e.no <= ? and not exists (select 1 from sealed_event s where s.event_no = e.no)
+                union all
+                select s.event_no from sealed_event s where not exists (select 1 from seal where seal.no = s.seal_no)
+                order by 1 fetch first %d rows only""";
         return jdbc.sql(sql.formatted(atMost))
-                .param(number)
+                .param(settled)
                 .query((row, index) -> row.getLong(1))
                 .list();
     }

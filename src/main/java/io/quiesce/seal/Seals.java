@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class Seals implements DisposableBean {
     private final ScheduledExecutorService sealing =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("seal"));
     private final ExecutorService verifying = Executors.newSingleThreadExecutor(DaemonThreads.named("seal-verify"));
+    private final Semaphore exporting = new Semaphore(1);
 
     private volatile Future<?> verification = CompletableFuture.completedFuture(true);
     private volatile @Nullable Verified verified;
@@ -98,10 +100,28 @@ public final class Seals implements DisposableBean {
         await(startVerification(), WAIT_FOR_VERDICT);
     }
 
-    /** Seals what is new, and writes the whole chain as a zip archive. */
-    public void export(OutputStream out) throws IOException {
-        await(sealing.submit(this::seal), WAIT_FOR_SEAL);
-        chain.export(out);
+    /** Where an export goes. */
+    public interface Destination {
+        OutputStream open() throws IOException;
+    }
+
+    /**
+     * Seals what is new, and writes the whole chain as a zip archive.
+     *
+     * @return false, without opening the destination, while another export runs: each keeps its index in memory
+     */
+    public boolean export(Destination destination) throws IOException {
+        if (!exporting.tryAcquire()) {
+            return false;
+        }
+        try {
+            OutputStream out = destination.open();
+            await(sealing.submit(this::seal), WAIT_FOR_SEAL);
+            chain.export(out);
+            return true;
+        } finally {
+            exporting.release();
+        }
     }
 
     /** The keys that this engine trusts, as an {@code allowed_signers} file. */

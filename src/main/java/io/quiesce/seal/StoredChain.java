@@ -62,8 +62,9 @@ final class StoredChain {
                     detail.formatted(own.time(), own.hash(), folder.headFile())));
         });
         chain.faults().stream().map(this::withRemedy).forEach(faults::add);
-        for (long event : rows.unsealedUpTo(rows.head().settled(), Verification.MAX_FAULTS)) {
-            faults.add(new SealFault(SealFault.Kind.ADDED, "event " + event, "It lies among events that were sealed."));
+        for (long event : rows.strayEvents(rows.head().settled(), Verification.MAX_FAULTS)) {
+            faults.add(
+                    new SealFault(SealFault.Kind.ADDED, "event " + event, "It looks sealed, but no seal covers it."));
         }
         return new Verification(
                 faults, chain.head(), chain.events(), chain.records(), chain.removedRuns(), chain.keys());

@@ -11,6 +11,7 @@ import io.quiesce.runs.WithPages;
 import io.quiesce.seal.SealState.Verdict;
 import io.quiesce.transcript.TestRows;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -142,6 +143,17 @@ class SealIT extends WithPages implements TidyUpRuns {
                         get("olga", "/audit/allowed_signers"),
                         post("olga", "/audit/verify", "")))
                 .allSatisfy(answer -> assertThat(answer.statusCode()).isEqualTo(403));
+    }
+
+    @Test
+    void oneExportRunsAtATime() throws IOException {
+        boolean written = bean(Seals.class).export(() -> {
+            assertThat(get("aude", "/audit/export.zip").statusCode()).isEqualTo(409);
+            return OutputStream.nullOutputStream();
+        });
+
+        assertThat(written).isTrue();
+        assertThat(bytes("aude", "/audit/export.zip").statusCode()).isEqualTo(200);
     }
 
     private void verifyAgain() {

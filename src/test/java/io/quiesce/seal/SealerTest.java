@@ -136,12 +136,18 @@ class SealerTest {
         east.seal();
         assertThat(east.faults()).containsExactly("ADDED event " + gap);
 
-        execute("insert into sealed_event values (%d, 99)".formatted(gap));
-        assertThat(east.faults()).containsExactly("ADDED event " + gap);
-
-        execute("update sealed_event set seal_no = 1 where event_no = " + gap);
+        execute("insert into sealed_event values (%d, 1)".formatted(gap));
         assertThat(east.faults()).containsExactly("ADDED line 2 of events/1.jsonl");
         assertThat(east.chain.verify().faults().get(0).detail()).contains("event " + gap);
+    }
+
+    @Test
+    void namesAnEventThatIsKeptFromBeingSealed() throws IOException {
+        long hidden = east.record("hidden");
+        execute("insert into sealed_event values (%d, 99)".formatted(hidden));
+        east.seal();
+
+        assertThat(east.faults()).containsExactly("ADDED event " + hidden);
     }
 
     @Test

@@ -3,10 +3,12 @@ package io.quiesce.runs.web;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
+import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.seal.Seals;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
@@ -31,16 +33,21 @@ final class SealPages {
 
     @GetMapping("/audit/export.zip")
     void export(Visitor visitor, HttpServletResponse response) throws IOException {
-        audit.recordAtOnce(AuditEvent.of(AuditKind.LOG_EXPORTED, visitor.person(), "Exported the log with its seals"));
-        beginDownload(response, "application/zip", "quiesce-audit.zip");
-        seals.export(response.getOutputStream());
+        boolean written = seals.export(() -> {
+            audit.recordAtOnce(
+                    AuditEvent.of(AuditKind.LOG_EXPORTED, visitor.person(), "Exported the log with its seals"));
+            return download(response, "application/zip", "quiesce-audit.zip");
+        });
+        if (!written) {
+            throw RunRefused.notNow("Another export is being written. Try again when it has ended.");
+        }
     }
 
     @GetMapping("/audit/allowed_signers")
     void keys(HttpServletResponse response) throws IOException {
         byte[] keys = seals.allowedSigners().getBytes(StandardCharsets.US_ASCII);
-        beginDownload(response, MediaType.APPLICATION_OCTET_STREAM_VALUE, "allowed_signers");
-        response.getOutputStream().write(keys);
+        download(response, MediaType.APPLICATION_OCTET_STREAM_VALUE, "allowed_signers")
+                .write(keys);
     }
 
     @PostMapping("/audit/verify")
@@ -51,10 +58,11 @@ final class SealPages {
         return page;
     }
 
-    private static void beginDownload(HttpServletResponse response, String type, String name) {
+    private static OutputStream download(HttpServletResponse response, String type, String name) throws IOException {
         response.setContentType(type);
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,
                 ContentDisposition.attachment().filename(name).build().toString());
+        return response.getOutputStream();
     }
 }

@@ -190,7 +190,7 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
     void theRemovalOfARunIsSealedAndTakesItsSealedRecordWithIt() throws IOException {
         String run = ended("sealed");
         String last = ended("sealed");
-        bean(Seals.class).export(OutputStream.nullOutputStream());
+        bean(Seals.class).export(OutputStream::nullOutputStream);
         assertThat(countRows("sealed_record where run_id = ?", run)).isOne();
         endedDaysAgo(40, run);
         endedDaysAgo(39, last);
