@@ -27,6 +27,7 @@ import io.quiesce.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.steps.support.StepFailureReason;
@@ -47,6 +48,7 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.identity.User;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -273,13 +275,31 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(desk("operator").start(check, onOvs).status()).isEqualTo(200);
     }
 
+    /** The rule lets every shipped runbook pass, so a new one without an approval needs a look. */
+    @Test
+    void fewShippedRunbooksLackAnApproval() {
+        RunbookVersions versions = beans.getBean(RunbookVersions.class);
+
+        assertThat(repository
+                        .createProcessDefinitionQuery()
+                        .latestVersion()
+                        .startableInTasklist()
+                        .list())
+                .filteredOn(
+                        version -> !versions.drawn(version.getId()).outline().hasApproval())
+                .extracting(ProcessDefinition::getKey)
+                .containsExactlyInAnyOrder("open-vstorage-health-check", "vxvm-assess-recovery");
+    }
+
     @Test
     void anEditIsReleasedOnceBySomebodyElse() throws IOException {
         deploy("hosts-look", withoutApproval("hosts-look", "no", ""));
         String path = "/releases/" + listed("hosts-look").digest();
 
         assertThat(tryToStart("hosts-look", Map.of()).message()).contains(NOT_RELEASED, path);
-        assertThat(page("operator", "/start/hosts-look?cluster=hosts")).contains(path, "disabled");
+        assertThat(page("operator", "/start/hosts-look?cluster=hosts"))
+                .contains(path)
+                .doesNotContain(">Start</button>");
         assertThat(engine().frontForAnEditor()).contains("Not released", path);
         assertThat(page("approver", "/releases")).contains(path, "deployed by edith");
         assertThat(page("approver", path)).contains("command = check-host", "&lt;serviceTask", "Release this runbook");
