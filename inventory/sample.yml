@@ -36,6 +36,8 @@ quiesce:
     - name: ceph-east
       stack: ceph
       ssh: { user: ops, sudo: true }
+      # Only operators and approvers who are also in these groups. See docs/how-to/cluster-rights.md.
+      # approval: { second-person: true, start: [storage], answer: [storage, oncall], abort: [storage, oncall] }
       # Values for commands, in applications and in your own runbooks. Write {{name}} outside quotes.
       facts:
         units: [shop-web, shop-worker]

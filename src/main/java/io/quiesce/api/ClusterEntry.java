@@ -18,4 +18,5 @@ public record ClusterEntry(
         List<Check> checks,
         @Schema(description = "What people must know before the next step.") List<String> warnings,
         List<NodeEntry> nodes,
-        @Schema(description = "The run that holds the cluster lock.") @Nullable String heldBy) {}
+        @Schema(description = "The run that holds the cluster lock.") @Nullable String heldBy,
+        @Nullable HoldEntry hold) {}

@@ -9,6 +9,8 @@ public final class Routes {
     public static final String CLUSTERS = ROOT + "/clusters";
     public static final String CLUSTER = CLUSTERS + "/{cluster}";
     public static final String CHECK = CLUSTER + "/check";
+    public static final String HOLD = CLUSTER + "/hold";
+    public static final String LIFT_HOLD = HOLD + "/lift";
     public static final String RUNBOOKS = CLUSTER + "/runbooks";
 
     public static final String RUNS = ROOT + "/runs";

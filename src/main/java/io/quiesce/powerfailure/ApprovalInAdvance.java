@@ -75,6 +75,7 @@ final class ApprovalInAdvance implements StandingApproval {
         Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
         for (Approval approval : approvals.of(outage.cluster(), outage.failedAt())) {
             refusal = onBehalf.lacks(approval)
+                    .or(() -> onBehalf.lacksFor(outage.cluster(), approval))
                     .or(() -> approval.missing(backendToo, plan.get().findings()))
                     .or(() -> approvals.stillCounts(approval.no())
                             ? Optional.empty()

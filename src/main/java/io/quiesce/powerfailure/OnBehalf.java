@@ -1,6 +1,8 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.Starter;
+import io.quiesce.inventory.ClusterRight;
 import io.quiesce.runbooks.questions.Respondent;
 import java.util.List;
 import java.util.Optional;
@@ -15,9 +17,11 @@ final class OnBehalf {
     private static final String OPERATOR = "operator";
 
     private final IdentityService identity;
+    private final ClusterRules rules;
 
-    OnBehalf(IdentityService identity) {
+    OnBehalf(IdentityService identity, ClusterRules rules) {
         this.identity = identity;
+        this.rules = rules;
     }
 
     <T> T of(String person, Supplier<T> act) {
@@ -34,6 +38,14 @@ final class OnBehalf {
             act.run();
             return person;
         });
+    }
+
+    /** Returns a refusal if the person who approved in advance may no longer answer for the cluster or site. */
+    Optional<String> lacksFor(String cluster, Approval approval) {
+        String person = String.valueOf(approval.approvedBy());
+        return rules.of(cluster)
+                .refusal(ClusterRight.ANSWER, Respondent.named(person, identity).groups())
+                .map(why -> "%s %s, who approved it in advance, is not one.".formatted(why, person));
     }
 
     /** Returns a refusal if the person who approved in advance is no longer an approver; otherwise empty. */

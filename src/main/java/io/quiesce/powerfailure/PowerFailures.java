@@ -35,10 +35,14 @@ public final class PowerFailures {
             return Optional.empty();
         }
         List<String> known = clusters();
-        return onBehalf.lacks(approval).or(() -> approval.clusters().stream()
-                .filter(cluster -> !known.contains(cluster))
-                .findFirst()
-                .map("Quiesce cannot shut down %s by itself any more."::formatted));
+        return onBehalf.lacks(approval)
+                .or(() -> approval.clusters().stream()
+                        .filter(cluster -> !known.contains(cluster))
+                        .findFirst()
+                        .map("Quiesce cannot shut down %s by itself any more."::formatted))
+                .or(() -> approval.clusters().stream()
+                        .flatMap(cluster -> onBehalf.lacksFor(cluster, approval).stream())
+                        .findFirst());
     }
 
     /**

@@ -149,11 +149,11 @@ class Question {
   // Rebuilds only what differs: somebody may be reading, or typing.
   update(question) {
     this.question = question;
-    const { person, groups, mayAnswer, choices, fields, plan } = question;
+    const { person, who, mayAnswer, choices, fields, plan } = question;
     const { live } = this.questions;
     this.approval?.update(question, live);
     setHeadline(this.title, plan ? this.approval.headline() : question.title);
-    this.rebuildIfChanged('now', [person, groups, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
+    this.rebuildIfChanged('now', [person, who, mayAnswer, choices.length, minutesWaited(question), plan && live.plan],
       () => this.showAdvice());
     this.rebuildIfChanged('parts', [question.parts, plan, plan && live.plan],
       () => (plan ? this.showPlan() : this.showParts()));
@@ -174,7 +174,6 @@ class Question {
 
   showAdvice() {
     const { question } = this;
-    const who = question.groups.length > 0 ? `Any ${question.groups.join(' or ')} may answer.` : '';
     const ofChild = question.node && element('p', {}, 'The series waits for ',
       element('a', { href: new RunSource(question.run).address(), text: `the run of ${question.node}` }), '.');
     const remarks = [question.whyNot, ageSentence(question), question.person && `${question.person} has it open.`];
@@ -182,7 +181,7 @@ class Question {
       element('h3', { text: 'What to do now' }),
       ...(this.approval?.advice() ?? [element('p', {}, element('strong', { text: instruction(question) }))]),
       ...(ofChild ? [ofChild] : []),
-      element('p', { class: 'ask-hint', text: [who, ...remarks].filter(Boolean).join(' ') }));
+      element('p', { class: 'ask-hint', text: [question.who, ...remarks].filter(Boolean).join(' ') }));
   }
 
   // A leading text goes above the buttons; all other parts go below them.

@@ -23,6 +23,7 @@ import io.quiesce.access.oidc.OidcLogin;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.api.Routes;
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.ServiceAccounts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
@@ -32,6 +33,7 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.filter.OrderedRequestContextFilter;
@@ -89,6 +91,7 @@ class AccessConfiguration {
         "/audit.csv",
         "/audit.json",
         "/releases/**",
+        "/holds/**",
         "/bar",
         "/questions",
         "/start/**",
@@ -121,8 +124,8 @@ class AccessConfiguration {
     };
 
     @Bean
-    static EngineRules engineRules() {
-        return new EngineRules();
+    static EngineRules engineRules(ObjectProvider<ClusterRules> rules) {
+        return new EngineRules(rules::getObject);
     }
 
     @Bean

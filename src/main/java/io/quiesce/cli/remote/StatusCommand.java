@@ -3,6 +3,7 @@ package io.quiesce.cli.remote;
 import io.quiesce.api.Check;
 import io.quiesce.api.ClusterEntry;
 import io.quiesce.api.Field;
+import io.quiesce.api.HoldEntry;
 import io.quiesce.api.RunbookEntry;
 import io.quiesce.cli.Console;
 import io.quiesce.cli.Exit;
@@ -55,6 +56,16 @@ public final class StatusCommand implements Callable<Integer> {
         console.table(table);
         for (ClusterEntry each : clusters) {
             each.warnings().forEach(warning -> console.line(Text.warning(each.cluster() + ": " + warning)));
+            HoldEntry hold = each.hold();
+            if (hold != null) {
+                console.line(Text.warning("%s is on hold until %s%s, by %s: %s"
+                        .formatted(
+                                each.cluster(),
+                                hold.until(),
+                                hold.overdue() ? " (overdue)" : "",
+                                hold.placedBy(),
+                                hold.reason())));
+            }
             if (each.heldBy() != null) {
                 console.line(each.cluster(), " is locked by the run ", each.heldBy());
             }

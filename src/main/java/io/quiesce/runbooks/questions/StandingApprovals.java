@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.Json;
+import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
@@ -39,6 +41,7 @@ public final class StandingApprovals {
     private final PlanViews views;
     private final Decisions decisions;
     private final SecondApprover secondApprover;
+    private final ClusterRules clusterRules;
 
     StandingApprovals(
             ObjectProvider<StandingApproval> approvals,
@@ -47,7 +50,8 @@ public final class StandingApprovals {
             Plans plans,
             PlanViews views,
             Decisions decisions,
-            SecondApprover secondApprover) {
+            SecondApprover secondApprover,
+            ClusterRules clusterRules) {
         this.approvals = approvals;
         this.rules = List.copyOf(rules);
         this.leases = leases;
@@ -55,6 +59,7 @@ public final class StandingApprovals {
         this.views = views;
         this.decisions = decisions;
         this.secondApprover = secondApprover;
+        this.clusterRules = clusterRules;
     }
 
     /** Returns whether the plan is approved now. The token at the approval then has the answer, and may leave. */
@@ -69,7 +74,8 @@ public final class StandingApprovals {
                 .toList();
         Optional<Grant> grant = approvals.stream()
                 .flatMap(approval -> approval.covering(runId).stream())
-                .filter(granted -> mayAnswer(granted.person(), token))
+                .filter(granted ->
+                        mayAnswer(granted.person(), token) && mayAnswerForCluster(granted.person(), runId, token))
                 .filter(granted -> secondApprover
                         .refusal(
                                 runId,
@@ -99,6 +105,15 @@ public final class StandingApprovals {
         return Respondent.named(person, identity).groups().stream()
                 .anyMatch(group -> ADMINISTRATORS.contains(group)
                         || task.getCamundaCandidateGroupsList().contains(group));
+    }
+
+    private boolean mayAnswerForCluster(String person, String runId, DelegateExecution token) {
+        Respondent now =
+                Respondent.named(person, token.getProcessEngineServices().getIdentityService());
+        return clusterRules
+                .ofRun(runId)
+                .refusal(ClusterRight.ANSWER, now.groups())
+                .isEmpty();
     }
 
     private static boolean allows(DecisionRule rule, String runId) {

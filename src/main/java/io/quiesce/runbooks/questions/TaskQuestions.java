@@ -1,7 +1,9 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.SamePerson;
 import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.forms.AskedForm;
@@ -39,6 +41,7 @@ public final class TaskQuestions {
     private final List<DecisionRule> rules;
     private final SecondApprover secondApprover;
     private final SamePerson same;
+    private final ClusterRules clusterRules;
     private final FormReader forms = new FormReader();
 
     TaskQuestions(
@@ -48,7 +51,8 @@ public final class TaskQuestions {
             Leases leases,
             List<DecisionRule> rules,
             SecondApprover secondApprover,
-            SamePerson same) {
+            SamePerson same,
+            ClusterRules clusterRules) {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
@@ -56,6 +60,7 @@ public final class TaskQuestions {
         this.rules = List.copyOf(rules);
         this.secondApprover = secondApprover;
         this.same = same;
+        this.clusterRules = clusterRules;
     }
 
     /**
@@ -99,8 +104,7 @@ public final class TaskQuestions {
                 .all().stream()
                         .map(choice -> withRuleRefusal(choice, task, reader))
                         .toList();
-        Optional<String> whyNot =
-                mayWork ? Optional.empty() : Optional.of("You may read this question, not answer it.");
+        Optional<String> whyNot = mayWork ? Optional.empty() : Optional.of(whyNoRight(task, reader));
         if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
             SecondPerson second = new SecondPerson(
                     task.getName(), toConfirm.at(TaskRun.of(task), task.getId()).map(ForcefulDecision::person), same);
@@ -120,6 +124,13 @@ public final class TaskQuestions {
                     .toList();
         }
         return TaskQuestion.of(AskedQuestion.id(task), form, choices, whyNot);
+    }
+
+    private String whyNoRight(TaskEntity task, Respondent reader) {
+        return clusterRules
+                .ofRun(TaskRun.of(task))
+                .refusal(ClusterRight.ANSWER, reader.groups())
+                .orElse("You may read this question, not answer it.");
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */

@@ -21,8 +21,13 @@ public interface Refusal {
         return "";
     }
 
-    /** Whether the request is right, and only another run's cluster lock is in its way. */
+    /** Whether the request is right, and only another run's cluster lock or a hold is in its way. */
     default boolean isForLock() {
+        return false;
+    }
+
+    /** Whether the approval rules keep the request for other groups. */
+    default boolean isForGroups() {
         return false;
     }
 

@@ -27,7 +27,10 @@ public final class RequestRefused extends RestException implements Refusal {
 
     /** Wraps a refusal that a step or a rule threw deep inside the engine. */
     RequestRefused(Refusal refusal, Exception problem) {
-        super(Status.BAD_REQUEST, problem, String.valueOf(refusal.getMessage()));
+        super(
+                refusal.isForGroups() ? Status.FORBIDDEN : Status.BAD_REQUEST,
+                problem,
+                String.valueOf(refusal.getMessage()));
         this.run = refusal.run();
         this.forLock = refusal.isForLock();
     }

@@ -2,8 +2,13 @@ package io.quiesce.runs.api;
 
 import io.quiesce.api.Check;
 import io.quiesce.api.ClusterEntry;
+import io.quiesce.api.HoldEntry;
+import io.quiesce.api.HoldRequest;
+import io.quiesce.api.LiftRequest;
 import io.quiesce.api.Remedy;
 import io.quiesce.api.Routes;
+import io.quiesce.approval.Hold;
+import io.quiesce.approval.Holds;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
@@ -11,6 +16,7 @@ import io.quiesce.plan.Caution;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.ClusterState;
+import io.quiesce.runs.control.HoldRequests;
 import io.quiesce.runs.live.ClusterNodes;
 import io.quiesce.runs.live.NodeSeen;
 import io.quiesce.runs.visitor.Privilege;
@@ -26,13 +32,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The state of clusters. */
+/** The state of clusters, and their holds. */
 @RestController
 final class ClusterApi {
 
@@ -41,13 +49,24 @@ final class ClusterApi {
     private final Cautions cautions;
     private final ClusterNodes nodes;
     private final Leases leases;
+    private final Holds holds;
+    private final HoldRequests holdRequests;
 
-    ClusterApi(Inventory inventory, ClusterStatus status, Cautions cautions, ClusterNodes nodes, Leases leases) {
+    ClusterApi(
+            Inventory inventory,
+            ClusterStatus status,
+            Cautions cautions,
+            ClusterNodes nodes,
+            Leases leases,
+            Holds holds,
+            HoldRequests holdRequests) {
         this.inventory = inventory;
         this.status = status;
         this.cautions = cautions;
         this.nodes = nodes;
         this.leases = leases;
+        this.holds = holds;
+        this.holdRequests = holdRequests;
     }
 
     @Operation(summary = "List the clusters with their last known state. Contacts no host.")
@@ -71,6 +90,20 @@ final class ClusterApi {
         return readCluster(cluster);
     }
 
+    @Operation(summary = "Put a cluster on hold. The answer is 409 if it is on hold already.")
+    @PostMapping(path = Routes.HOLD, consumes = MediaType.APPLICATION_JSON_VALUE)
+    ClusterEntry placeHold(@PathVariable String cluster, @RequestBody HoldRequest request, Visitor visitor) {
+        holdRequests.place(cluster, request.until(), request.reason(), visitor);
+        return readCluster(cluster);
+    }
+
+    @Operation(summary = "Lift the hold of a cluster. The answer is 409 if it has none.")
+    @PostMapping(path = Routes.LIFT_HOLD, consumes = MediaType.APPLICATION_JSON_VALUE)
+    ClusterEntry liftHold(@PathVariable String cluster, @RequestBody LiftRequest request, Visitor visitor) {
+        holdRequests.lift(named(cluster).name(), request.reason(), visitor);
+        return readCluster(cluster);
+    }
+
     private Cluster named(String name) {
         return inventory.cluster(name).orElseThrow(() -> RunRefused.unknown("cluster", name));
     }
@@ -83,6 +116,7 @@ final class ClusterApi {
         Map<String, List<NodeSeen>> seen = nodes.all();
         Map<String, String> holders = new HashMap<>();
         leases.all().forEach(lease -> holders.put(lease.cluster(), lease.runId()));
+        Map<String, Hold> held = holds.all();
         return clusters.stream()
                 .map(cluster -> entry(
                         cluster,
@@ -90,7 +124,8 @@ final class ClusterApi {
                         checking.contains(cluster.name()),
                         open,
                         seen.getOrDefault(cluster.name(), List.of()),
-                        holders.get(cluster.name())))
+                        holders.get(cluster.name()),
+                        holdEntry(held.get(cluster.name()))))
                 .toList();
     }
 
@@ -100,7 +135,8 @@ final class ClusterApi {
             boolean checking,
             List<Caution> open,
             List<NodeSeen> nodes,
-            @Nullable String heldBy) {
+            @Nullable String heldBy,
+            @Nullable HoldEntry hold) {
         return new ClusterEntry(
                 cluster.name(),
                 cluster.stack().id(),
@@ -125,7 +161,19 @@ final class ClusterApi {
                         .distinct()
                         .toList(),
                 RunBodies.nodes(nodes),
-                heldBy);
+                heldBy,
+                hold);
+    }
+
+    private @Nullable HoldEntry holdEntry(@Nullable Hold hold) {
+        return hold == null
+                ? null
+                : new HoldEntry(
+                        hold.until().toString(),
+                        hold.isOverdue(holdRequests.today()),
+                        hold.reason(),
+                        hold.person(),
+                        hold.placedAt());
     }
 
     private static Check check(CheckResult check, ClusterState state) {

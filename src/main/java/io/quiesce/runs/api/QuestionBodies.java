@@ -31,6 +31,7 @@ final class QuestionBodies {
                 open.title(),
                 open.since(),
                 open.groups(),
+                open.who(),
                 open.mayAnswer(),
                 open.whyNot(),
                 parts.stream()

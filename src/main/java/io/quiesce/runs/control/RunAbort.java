@@ -64,6 +64,7 @@ public final class RunAbort implements RunAborts {
     private final UndrawnAbort undrawn;
     private final TransactionTemplate transaction;
     private final ReadOnlyRuns readOnly;
+    private final ClusterPrivileges privileges;
 
     RunAbort(
             RuntimeService runtime,
@@ -73,7 +74,8 @@ public final class RunAbort implements RunAborts {
             Transcript transcript,
             UndrawnAbort undrawn,
             PlatformTransactionManager transactions,
-            ReadOnlyRuns readOnly) {
+            ReadOnlyRuns readOnly,
+            ClusterPrivileges privileges) {
         this.runtime = runtime;
         this.history = history;
         this.identity = identity;
@@ -82,6 +84,7 @@ public final class RunAbort implements RunAborts {
         this.undrawn = undrawn;
         this.transaction = new TransactionTemplate(transactions);
         this.readOnly = readOnly;
+        this.privileges = privileges;
     }
 
     /**
@@ -90,7 +93,7 @@ public final class RunAbort implements RunAborts {
      *     cannot be aborted any more
      */
     public void abort(String runId, Visitor visitor, @Nullable String reason) {
-        visitor.require(Privilege.ABORT);
+        privileges.requireOnRun(visitor, Privilege.ABORT, runId);
         String why = requireReason(reason, RunSentences.ABORT_NEEDS_REASON);
         Visitor.bypassingRights(identity, () -> {
             requireActive(runId);

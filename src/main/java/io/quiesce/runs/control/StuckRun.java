@@ -30,6 +30,7 @@ public final class StuckRun {
     private final ActivityQueries activityQueries;
     private final Work work;
     private final Transcript transcript;
+    private final ClusterPrivileges privileges;
 
     StuckRun(
             ManagementService management,
@@ -37,18 +38,20 @@ public final class StuckRun {
             RunList runs,
             ActivityQueries activityQueries,
             Work work,
-            Transcript transcript) {
+            Transcript transcript,
+            ClusterPrivileges privileges) {
         this.management = management;
         this.identity = identity;
         this.runs = runs;
         this.activityQueries = activityQueries;
         this.work = work;
         this.transcript = transcript;
+        this.privileges = privileges;
     }
 
     /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
     public void retry(String runId, Visitor visitor) {
-        visitor.require(Privilege.RETRY);
+        privileges.requireOnRun(visitor, Privilege.RETRY, runId);
         Visitor.bypassingRights(identity, () -> {
             List<String> jobs = activityQueries.failedJobs(runId);
             if (jobs.isEmpty() && !work.isStuck(runId)) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param task the task id to send with the answer
  * @param question the id of the built-in question, or the task's id in the diagram for an editor's own question
  * @param groups the groups whose members may answer
+ * @param who says who may answer, with the groups of the cluster; may be empty
  * @param person the assignee; null if the task is unclaimed
  * @param mayAnswer whether the requesting user may answer
  * @param mayStart whether that user may start a run, such as the remedy of a blocked plan
@@ -33,6 +34,7 @@ public record OpenQuestion(
         String name,
         Instant since,
         List<String> groups,
+        String who,
         @Nullable String person,
         boolean mayAnswer,
         boolean mayStart,
@@ -45,7 +47,13 @@ public record OpenQuestion(
         @Nullable QuestionPlan plan) {
 
     OpenQuestion(
-            String run, String node, OpenTask task, TaskQuestion asked, @Nullable QuestionPlan plan, boolean mayStart) {
+            String run,
+            String node,
+            OpenTask task,
+            TaskQuestion asked,
+            @Nullable QuestionPlan plan,
+            boolean mayStart,
+            String who) {
         this(
                 run,
                 node,
@@ -54,6 +62,7 @@ public record OpenQuestion(
                 task.name(),
                 task.since(),
                 task.groups(),
+                who,
                 task.assignee(),
                 asked.mayAnswer(),
                 mayStart,

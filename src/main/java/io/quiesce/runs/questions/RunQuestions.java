@@ -2,8 +2,11 @@ package io.quiesce.runs.questions;
 
 import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.TaskQuestions;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunList;
@@ -28,6 +31,8 @@ public final class RunQuestions {
     private final PlanAtApproval plans;
     private final FormService forms;
     private final ChildRuns children;
+    private final ClusterPrivileges privileges;
+    private final Leases leases;
 
     RunQuestions(
             ActivityQueries activityQueries,
@@ -35,13 +40,17 @@ public final class RunQuestions {
             TaskQuestions questions,
             PlanAtApproval plans,
             FormService forms,
-            ChildRuns children) {
+            ChildRuns children,
+            ClusterPrivileges privileges,
+            Leases leases) {
         this.activityQueries = activityQueries;
         this.runs = runs;
         this.questions = questions;
         this.plans = plans;
         this.forms = forms;
         this.children = children;
+        this.privileges = privileges;
+        this.leases = leases;
     }
 
     /** Returns the open questions, the oldest first. Those of a series are followed by those of its current child. */
@@ -68,10 +77,17 @@ public final class RunQuestions {
     private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
         List<OpenQuestion> open = new ArrayList<>();
         for (OpenTask task : activityQueries.tasks(runId)) {
+            String cluster = leases.ofAnyRun(runId).map(Lease::cluster).orElse("");
             questions
                     .of(task.id(), visitor.person(), visitor.groups())
                     .ifPresent(question -> open.add(new OpenQuestion(
-                            runId, node, task, question, plans.of(task.id()).orElse(null), visitor.mayStart())));
+                            runId,
+                            node,
+                            task,
+                            question,
+                            plans.of(task.id()).orElse(null),
+                            privileges.mayStart(visitor, cluster),
+                            privileges.whoMayAnswer(cluster, task.groups()))));
         }
         return open;
     }

@@ -24,6 +24,7 @@ public enum Privilege {
     CHECK("Only operators, approvers and administrators may check the state of a cluster.", "operator", "approver"),
     ASK_IN_ADVANCE("Only operators, approvers and administrators may ask for this.", "operator", "approver"),
     WITHDRAW("Only operators, approvers and administrators may withdraw this.", "operator", "approver"),
+    HOLD("Only operators, approvers and administrators may place or lift a hold.", "operator", "approver"),
     REPORT_POWER_FAILURE(
             "Only power supplies, operators and administrators may report a power failure.", "powersupply", "operator"),
     GIVE_BACK("Only administrators may give back a cluster whose state is not known."),

@@ -32,11 +32,6 @@ public record Visitor(String person, Set<String> groups) {
         return has(Privilege.SEE_RUNS);
     }
 
-    /** Whether the person may answer the questions of runs. */
-    public boolean mayAnswer() {
-        return mayStart() || groups.contains("approver");
-    }
-
     public boolean mayStart() {
         return has(Privilege.START);
     }

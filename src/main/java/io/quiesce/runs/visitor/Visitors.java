@@ -33,7 +33,14 @@ final class Visitors implements WebMvcConfigurer, HandlerMethodArgumentResolver 
                 .addPathPatterns("/", "/releases/**", Routes.RELEASES + "/**");
         registry.addInterceptor(requiring(Privilege.SEE_RUNS))
                 .addPathPatterns(
-                        "/runs", "/runs.csv", "/runs/**", "/in-advance/**", "/questions", "/start/**", "/readiness")
+                        "/runs",
+                        "/runs.csv",
+                        "/runs/**",
+                        "/in-advance/**",
+                        "/holds/**",
+                        "/questions",
+                        "/start/**",
+                        "/readiness")
                 .addPathPatterns(Routes.RUNS + "/**", Routes.CLUSTERS + "/**");
         registry.addInterceptor(requiring(Privilege.SEE_AUDIT))
                 .addPathPatterns("/audit/**", "/audit.csv", "/audit.json");

@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.access.ReservedRight;
 import io.quiesce.runbooks.refusals.Refusal;
 import java.util.Objects;
 import org.camunda.bpm.engine.AuthorizationException;
@@ -23,6 +24,10 @@ final class EngineRefusals {
 
     @ExceptionHandler
     ResponseEntity<?> withoutRight(AuthorizationException noRight) {
-        return RunRefusals.refusal(HttpStatus.FORBIDDEN, "You may read this question, not answer it.");
+        return RunRefusals.refusal(
+                HttpStatus.FORBIDDEN,
+                noRight instanceof ReservedRight reserved
+                        ? reserved.getMessage()
+                        : "You may read this question, not answer it.");
     }
 }

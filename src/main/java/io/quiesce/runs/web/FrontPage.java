@@ -1,10 +1,12 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.approval.Holds;
 import io.quiesce.notifications.channels.MissingAddresses;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.runbooks.deploy.NotDeployed;
 import io.quiesce.runbooks.release.EditedRunbooks;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.overview.Overview;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RefusedAttempts;
@@ -24,6 +26,8 @@ final class FrontPage {
     private final Approvals approvals;
     private final PowerFailures failures;
     private final EditedRunbooks edited;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
 
     FrontPage(
             Overview overview,
@@ -32,7 +36,9 @@ final class FrontPage {
             MissingAddresses addresses,
             Approvals approvals,
             PowerFailures failures,
-            EditedRunbooks edited) {
+            EditedRunbooks edited,
+            ClusterPrivileges privileges,
+            Holds holds) {
         this.overview = overview;
         this.notDeployed = notDeployed;
         this.refused = refused;
@@ -40,6 +46,8 @@ final class FrontPage {
         this.approvals = approvals;
         this.failures = failures;
         this.edited = edited;
+        this.privileges = privileges;
+        this.holds = holds;
     }
 
     /**
@@ -53,6 +61,8 @@ final class FrontPage {
         model.addAttribute("unreleased", edited.waiting());
         if (visitor.mayView()) {
             model.addAttribute("now", overview.now(all));
+            model.addAttribute("privileges", privileges);
+            model.addAttribute("holds", holds.all());
             model.addAttribute("refusedTimers", refused.ofTimers());
             model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());
@@ -68,6 +78,7 @@ final class FrontPage {
         Overview.OpenQuestions open = overview.questions(all);
         model.addAttribute("waiting", open.waiting());
         model.addAttribute("time", open.time());
+        model.addAttribute("privileges", privileges);
         return "questions";
     }
 }

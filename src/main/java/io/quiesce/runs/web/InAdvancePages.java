@@ -5,13 +5,14 @@ import io.quiesce.powerfailure.Approval;
 import io.quiesce.powerfailure.ApprovalRequests;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
+import io.quiesce.runs.control.ClusterPrivileges;
+import io.quiesce.runs.control.LastDay;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -34,6 +35,7 @@ final class InAdvancePages {
     private final ZoneId zone;
     private final Clock clock;
     private final SamePerson same;
+    private final ClusterPrivileges privileges;
 
     InAdvancePages(
             Approvals approvals,
@@ -41,17 +43,19 @@ final class InAdvancePages {
             PowerFailures failures,
             ZoneId zone,
             Clock clock,
-            SamePerson same) {
+            SamePerson same,
+            ClusterPrivileges privileges) {
         this.approvals = approvals;
         this.requests = requests;
         this.failures = failures;
         this.zone = zone;
         this.clock = clock;
         this.same = same;
+        this.privileges = privileges;
     }
 
     @GetMapping("/in-advance")
-    String show(Model model) {
+    String show(Model model, Visitor visitor) {
         LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
         List<Approval> openThenPast = new ArrayList<>(approvals.open());
         openThenPast.addAll(approvals.past());
@@ -59,7 +63,12 @@ final class InAdvancePages {
         model.addAttribute("failures", failures);
         model.addAttribute("same", same);
         model.addAttribute("moment", Instant.now(clock));
-        model.addAttribute("clusters", failures.clusters());
+        model.addAttribute("privileges", privileges);
+        model.addAttribute(
+                "clusters",
+                failures.clusters().stream()
+                        .filter(cluster -> privileges.allow(visitor, Privilege.ASK_IN_ADVANCE, cluster))
+                        .toList());
         model.addAttribute("areTold", requests.areTold());
         model.addAttribute("first", today);
         model.addAttribute("last", today.plusYears(1));
@@ -81,6 +90,7 @@ final class InAdvancePages {
         if (clusters.isEmpty() || !known.containsAll(clusters)) {
             throw RunRefused.wrong(RunSentences.chooseClusters(known, clusters));
         }
+        clusters.forEach(cluster -> privileges.require(visitor, Privilege.ASK_IN_ADVANCE, cluster));
         // PostgreSQL cannot store a zero byte in text
         String why = reason.replace("\0", "").strip();
         if (why.isEmpty() || why.length() > RunAbort.MAX_REASON) {
@@ -93,20 +103,14 @@ final class InAdvancePages {
 
     private Instant endOfDay(String until) {
         LocalDate today = LocalDate.ofInstant(Instant.now(clock), zone);
-        try {
-            LocalDate day = LocalDate.parse(until);
-            if (!day.isBefore(today) && !day.isAfter(today.plusYears(1))) {
-                return day.plusDays(1).atStartOfDay(zone).toInstant();
-            }
-        } catch (DateTimeException noDay) {
-            // refused below
-        }
-        throw RunRefused.wrong(
-                "The last day is '%s', expected one from %s to %s.".formatted(until, today, today.plusYears(1)));
+        return LastDay.parse(until, today).plusDays(1).atStartOfDay(zone).toInstant();
     }
 
     @PostMapping("/in-advance/{no}/approve")
     String approve(@PathVariable long no, Visitor visitor) {
+        privileges.refusalToAnswer(visitor, find(no).clusters()).ifPresent(why -> {
+            throw RunRefused.notAllowed(why);
+        });
         find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock), same)
                 .ifPresent(why -> {
                     throw RunRefused.notNow(why);
@@ -117,10 +121,11 @@ final class InAdvancePages {
         return "redirect:/in-advance";
     }
 
-    /** Any user who may answer questions may withdraw. That is safe: without an approval, the run asks people. */
+    /** Whoever could ask or approve may withdraw. That is safe: without an approval, the run asks people. */
     @PostMapping("/in-advance/{no}/withdraw")
     String withdraw(@PathVariable long no, Visitor visitor) {
         visitor.require(Privilege.WITHDRAW);
+        find(no).clusters().forEach(cluster -> privileges.require(visitor, Privilege.WITHDRAW, cluster));
         if (!requests.withdraw(find(no).no(), visitor.person())) {
             throw RunRefused.notNow("This was withdrawn already.");
         }

@@ -1,6 +1,7 @@
 package io.quiesce.runs.web;
 
 import io.quiesce.plan.Remedy;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.NextRunStarter;
 import io.quiesce.runs.control.RemainingNodes;
 import io.quiesce.runs.control.RepeatedRun;
@@ -33,6 +34,7 @@ final class NextRunPage {
     private final RemainingNodes remaining;
     private final StartButtons buttons;
     private final NextRunStarter starter;
+    private final ClusterPrivileges privileges;
 
     NextRunPage(
             RunList runs,
@@ -41,7 +43,8 @@ final class NextRunPage {
             RepeatedRun again,
             RemainingNodes remaining,
             StartButtons buttons,
-            NextRunStarter starter) {
+            NextRunStarter starter,
+            ClusterPrivileges privileges) {
         this.runs = runs;
         this.startable = startable;
         this.lastRuns = lastRuns;
@@ -49,6 +52,7 @@ final class NextRunPage {
         this.remaining = remaining;
         this.buttons = buttons;
         this.starter = starter;
+        this.privileges = privileges;
     }
 
     /** @param after the ended run whose reason the new one takes over */
@@ -59,7 +63,7 @@ final class NextRunPage {
             @RequestParam(defaultValue = "") String node,
             @RequestParam Optional<String> after,
             Visitor visitor) {
-        visitor.require(Privilege.START);
+        privileges.require(visitor, Privilege.START, cluster);
         StartButton button = buttons.require(cluster, new Remedy(runbook, node), startable.runbooks());
         String reason = after.map(this::find)
                 .filter(run -> !run.isActive() && run.cluster().equals(cluster))
@@ -71,7 +75,7 @@ final class NextRunPage {
     /** Starts the runbook that the end event names, or the same one again if the plan was rejected. */
     @PostMapping("/runs/{runId}/next")
     String next(@PathVariable String runId, Visitor visitor) {
-        visitor.require(Privilege.START);
+        privileges.requireOnRun(visitor, Privilege.START, runId);
         RunFacts run = find(runId);
         if (again.isRejected(run)) {
             return again(runId, visitor);
@@ -87,7 +91,7 @@ final class NextRunPage {
     /** Starts the runbook of an ended run with the same values. */
     @PostMapping("/runs/{runId}/again")
     String again(@PathVariable String runId, Visitor visitor) {
-        visitor.require(Privilege.START);
+        privileges.requireOnRun(visitor, Privilege.START, runId);
         RunFacts run = find(runId);
         StartButton button = again.button(run)
                 .filter(any -> !run.isActive())
@@ -104,7 +108,7 @@ final class NextRunPage {
     /** Starts a new series for the nodes that an ended one has left. */
     @PostMapping("/runs/{runId}/remaining")
     String remaining(@PathVariable String runId, Visitor visitor) {
-        visitor.require(Privilege.START);
+        privileges.requireOnRun(visitor, Privilege.START, runId);
         RunFacts run = find(runId);
         StartButton button = remaining
                 .button(run)

@@ -18,6 +18,7 @@ import org.springframework.web.servlet.ModelAndView;
             RunSearchPage.class,
             AuditPage.class,
             RunPages.class,
+            HoldPages.class,
             InAdvancePages.class,
             ReleasePages.class,
             NextRunPage.class,

@@ -6,6 +6,7 @@ import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.powerfailure.PowerReportOutcome;
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.search.LastRuns;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.RunRefused;
@@ -15,7 +16,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -37,14 +38,21 @@ final class PowerFailureApi {
     private final LastRuns lastRuns;
     private final IdentityService identity;
     private final Clock clock;
+    private final ClusterPrivileges privileges;
 
     PowerFailureApi(
-            PowerFailures failures, Approvals approvals, LastRuns lastRuns, IdentityService identity, Clock clock) {
+            PowerFailures failures,
+            Approvals approvals,
+            LastRuns lastRuns,
+            IdentityService identity,
+            Clock clock,
+            ClusterPrivileges privileges) {
         this.failures = failures;
         this.approvals = approvals;
         this.lastRuns = lastRuns;
         this.identity = identity;
         this.clock = clock;
+        this.privileges = privileges;
     }
 
     /** Says whether a cluster's shutdown is approved, should its power fail now. */
@@ -54,6 +62,7 @@ final class PowerFailureApi {
     @GetMapping("/power-failure")
     List<Ready> ready(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
         visitor.require(Privilege.REPORT_POWER_FAILURE);
+        clusters.forEach(cluster -> privileges.require(visitor, Privilege.REPORT_POWER_FAILURE, cluster));
         List<String> known = failures.clusters();
         return clusters.stream().map(cluster -> ready(cluster, known)).toList();
     }
@@ -86,7 +95,7 @@ final class PowerFailureApi {
         List<PowerReportOutcome> outcomes = report(
                 clusters,
                 visitor,
-                () -> failures.begin(clusters, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
+                own -> failures.begin(own, visitor.person(), mayBeEarlierScript, lastRuns::endedWell));
         return ResponseEntity.status(status(outcomes)).body(outcomes);
     }
 
@@ -103,12 +112,12 @@ final class PowerFailureApi {
     @DeleteMapping("/power-failure")
     List<PowerReportOutcome> back(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
-        return report(clusters, visitor, () -> failures.back(clusters, visitor.person()));
+        return report(clusters, visitor, own -> failures.back(own, visitor.person()));
     }
 
     /** Handles a report without the caller's rights in the engine, because a power supply's login sees no runs. */
     private List<PowerReportOutcome> report(
-            List<String> clusters, Visitor visitor, Supplier<List<PowerReportOutcome>> handling) {
+            List<String> clusters, Visitor visitor, Function<List<String>, List<PowerReportOutcome>> handling) {
         visitor.require(Privilege.REPORT_POWER_FAILURE);
         for (String cluster : clusters) {
             if (cluster.length() > MAX_NAME_LENGTH || cluster.chars().anyMatch(Character::isISOControl)) {
@@ -117,6 +126,14 @@ final class PowerFailureApi {
                                 .formatted(MAX_NAME_LENGTH));
             }
         }
-        return Visitor.bypassingRights(identity, handling);
+        List<String> own = clusters.stream()
+                .filter(cluster -> privileges.allow(visitor, Privilege.REPORT_POWER_FAILURE, cluster))
+                .toList();
+        // one cluster of another team must not keep the others from going down
+        List<PowerReportOutcome> outcomes = own.isEmpty() && !clusters.isEmpty()
+                ? List.of()
+                : Visitor.bypassingRights(identity, () -> handling.apply(own));
+        clusters.forEach(cluster -> privileges.require(visitor, Privilege.REPORT_POWER_FAILURE, cluster));
+        return outcomes;
     }
 }

@@ -1,7 +1,11 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.approval.Hold;
+import io.quiesce.approval.Holds;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
 import io.quiesce.runbooks.deploy.DeletedHistory;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.live.LiveRun;
@@ -10,6 +14,8 @@ import io.quiesce.runs.live.WholePlans;
 import io.quiesce.runs.visitor.Privilege;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RefusedAttempts;
+import java.util.List;
+import java.util.SortedMap;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,6 +33,8 @@ final class RunPages {
     private final DeletedHistory deleted;
     private final WholePlans plans;
     private final Inventory inventory;
+    private final ClusterPrivileges privileges;
+    private final Holds holds;
 
     RunPages(
             RunReader reader,
@@ -34,13 +42,17 @@ final class RunPages {
             RefusedAttempts attempts,
             DeletedHistory deleted,
             WholePlans plans,
-            Inventory inventory) {
+            Inventory inventory,
+            ClusterPrivileges privileges,
+            Holds holds) {
         this.reader = reader;
         this.runs = runs;
         this.attempts = attempts;
         this.deleted = deleted;
         this.plans = plans;
         this.inventory = inventory;
+        this.privileges = privileges;
+        this.holds = holds;
     }
 
     @GetMapping("/runs/{runId}")
@@ -51,12 +63,18 @@ final class RunPages {
         model.addAttribute("hasPlan", plans.exists(runId));
         model.addAttribute("answer", live.answer());
         model.addAttribute("partOf", live.partOf());
-        model.addAttribute("maySteer", visitor.has(Privilege.STEER_SERIES));
-        model.addAttribute("mayAbort", visitor.has(Privilege.ABORT));
+        String cluster = live.run().cluster();
+        List<String> clusters = inventory.site(cluster).map(Site::clusters).orElse(List.of(cluster));
+        SortedMap<String, Hold> held = holds.all();
+        model.addAttribute(
+                "holds",
+                clusters.stream().filter(held::containsKey).map(held::get).toList());
+        model.addAttribute("mayStart", privileges.mayStart(visitor, cluster) && !held.containsKey(cluster));
+        model.addAttribute("maySteer", privileges.allow(visitor, Privilege.STEER_SERIES, cluster));
+        model.addAttribute("mayAbort", privileges.allow(visitor, Privilege.ABORT, cluster));
         model.addAttribute(
                 "mayCheck",
-                visitor.has(Privilege.CHECK)
-                        && inventory.cluster(live.run().cluster()).isPresent());
+                visitor.has(Privilege.CHECK) && inventory.cluster(cluster).isPresent());
         model.addAttribute("mayGiveBack", visitor.has(Privilege.GIVE_BACK));
         model.addAttribute("longestReason", RunAbort.MAX_REASON);
         return "run";

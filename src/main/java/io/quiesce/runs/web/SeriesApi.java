@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.Privilege;
@@ -24,10 +25,12 @@ final class SeriesApi {
 
     private final SeriesControl control;
     private final RunList runs;
+    private final ClusterPrivileges privileges;
 
-    SeriesApi(SeriesControl control, RunList runs) {
+    SeriesApi(SeriesControl control, RunList runs, ClusterPrivileges privileges) {
         this.control = control;
         this.runs = runs;
+        this.privileges = privileges;
     }
 
     /** @param node the name of a node, or of a batch */
@@ -72,7 +75,7 @@ final class SeriesApi {
 
     /** Returns the person, who may steer this run. */
     private String permitted(String runId, Visitor visitor) {
-        visitor.require(Privilege.STEER_SERIES);
+        privileges.requireOnRun(visitor, Privilege.STEER_SERIES, runId);
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }

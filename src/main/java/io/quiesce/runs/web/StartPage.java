@@ -1,6 +1,7 @@
 package io.quiesce.runs.web;
 
 import io.quiesce.plan.Remedy;
+import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.NextRunStarter;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.StartableRunbook;
@@ -35,24 +36,27 @@ final class StartPage {
     private final StartFormReader forms;
     private final NextRunStarter starter;
     private final ReleaseDesk releases;
+    private final ClusterPrivileges privileges;
 
     StartPage(
             StartableRunbooks startable,
             StartButtons buttons,
             StartFormReader forms,
             NextRunStarter starter,
-            ReleaseDesk releases) {
+            ReleaseDesk releases,
+            ClusterPrivileges privileges) {
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
         this.starter = starter;
         this.releases = releases;
+        this.privileges = privileges;
     }
 
     @GetMapping("/start/{key}")
     ModelAndView show(@PathVariable String key, @RequestParam Map<String, String> query, Visitor visitor) {
-        visitor.require(Privilege.START);
         String cluster = query.getOrDefault(StartForm.CLUSTER, "");
+        privileges.require(visitor, Privilege.START, cluster);
         StartableRunbook runbook = runbook(key, cluster);
         Map<String, String> given = new HashMap<>(query);
         given.keySet().retainAll(PREFILLED);
@@ -64,8 +68,8 @@ final class StartPage {
     /** Leads to the new run. A refused start shows the form again, with the reason and all that was typed. */
     @PostMapping("/start/{key}")
     ModelAndView start(@PathVariable String key, @RequestParam Map<String, String> sent, Visitor visitor) {
-        visitor.require(Privilege.START);
         String cluster = sent.getOrDefault(StartForm.CLUSTER, "");
+        privileges.require(visitor, Privilege.START, cluster);
         StartableRunbook runbook = runbook(key, cluster);
         Optional<StartForm> form = forms.read(key, cluster, Map.of());
         if (form.isEmpty()) {

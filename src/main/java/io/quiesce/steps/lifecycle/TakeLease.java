@@ -136,6 +136,7 @@ final class TakeLease implements JavaDelegate {
     private final Inventory inventory;
     private final InventoryInForce inForce;
     private final SecondPersonGuard secondPerson;
+    private final StartRights rights;
 
     TakeLease(
             StartCheck check,
@@ -149,7 +150,8 @@ final class TakeLease implements JavaDelegate {
             ChildRuns children,
             Inventory inventory,
             InventoryInForce inForce,
-            SecondPersonGuard secondPerson) {
+            SecondPersonGuard secondPerson,
+            StartRights rights) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -162,6 +164,7 @@ final class TakeLease implements JavaDelegate {
         this.inventory = inventory;
         this.inForce = inForce;
         this.secondPerson = secondPerson;
+        this.rights = rights;
     }
 
     @Override
@@ -211,6 +214,7 @@ final class TakeLease implements JavaDelegate {
         Lease lease = new Lease(
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
         Optional<ChildRun> child = children.claim(lease, runbook.getId());
+        rights.require(Respondent.current(execution.getProcessEngineServices()), runbook, lease, readOnly, child);
         readOnly.ifPresentOrElse(
                 kind -> readOnlyRuns.begin(lease, kind, child.isPresent() || isRoutine(lease, kind)),
                 () -> lock(lease, runbook, child));

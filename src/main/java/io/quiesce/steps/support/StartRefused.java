@@ -9,32 +9,47 @@ public final class StartRefused extends ProcessEngineException implements Refusa
 
     private static final long serialVersionUID = 1L;
 
+    private enum Obstacle {
+        REQUEST,
+        LOCK,
+        GROUPS
+    }
+
     private final String requestDescription;
-    private final boolean forLock;
+    private final Obstacle obstacle;
 
     public StartRefused(String sentence) {
         super(sentence);
         this.requestDescription = "";
-        this.forLock = false;
+        this.obstacle = Obstacle.REQUEST;
     }
 
     public StartRefused(String sentence, ProcessDefinition runbook, String cluster) {
-        this(sentence, runbook, cluster, false);
+        this(sentence, runbook, cluster, Obstacle.REQUEST);
     }
 
-    private StartRefused(String sentence, ProcessDefinition runbook, String cluster, boolean forLock) {
+    private StartRefused(String sentence, ProcessDefinition runbook, String cluster, Obstacle obstacle) {
         super(sentence);
-        this.forLock = forLock;
+        this.obstacle = obstacle;
         this.requestDescription = "%s, %s".formatted(runbook.getName(), cluster);
     }
 
     public static StartRefused forLock(String sentence, ProcessDefinition runbook, String cluster) {
-        return new StartRefused(sentence, runbook, cluster, true);
+        return new StartRefused(sentence, runbook, cluster, Obstacle.LOCK);
+    }
+
+    public static StartRefused forGroups(String sentence, ProcessDefinition runbook, String cluster) {
+        return new StartRefused(sentence, runbook, cluster, Obstacle.GROUPS);
     }
 
     @Override
     public boolean isForLock() {
-        return forLock;
+        return obstacle == Obstacle.LOCK;
+    }
+
+    @Override
+    public boolean isForGroups() {
+        return obstacle == Obstacle.GROUPS;
     }
 
     @Override

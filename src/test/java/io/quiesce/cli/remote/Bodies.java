@@ -3,6 +3,7 @@ package io.quiesce.cli.remote;
 import io.quiesce.api.Check;
 import io.quiesce.api.ClusterEntry;
 import io.quiesce.api.Field;
+import io.quiesce.api.HoldEntry;
 import io.quiesce.api.Plan;
 import io.quiesce.api.Question;
 import io.quiesce.api.Question.Choice;
@@ -90,6 +91,7 @@ final class Bodies {
                 "Approve plan",
                 AT,
                 List.of("approver"),
+                "",
                 mayAnswer,
                 mayAnswer ? "" : "You are no approver.",
                 List.of(),
@@ -110,6 +112,7 @@ final class Bodies {
                 "Resolve failure",
                 AT,
                 List.of("operator"),
+                "",
                 true,
                 "",
                 List.of(new Question.Part("output", "Output", List.of("disk\033[2J full"), List.of(), List.of())),
@@ -123,11 +126,28 @@ final class Bodies {
 
     static Question withoutChoices() {
         return new Question(
-                "r1", "", "t1", "", "Swap the disk", AT, List.of(), true, "", List.of(), List.of(), List.of(), null);
+                "r1",
+                "",
+                "t1",
+                "",
+                "Swap the disk",
+                AT,
+                List.of(),
+                "",
+                true,
+                "",
+                List.of(),
+                List.of(),
+                List.of(),
+                null);
     }
 
     static ClusterEntry cluster(String state, boolean checking) {
+        return cluster(state, checking, null);
+    }
+
+    static ClusterEntry cluster(String state, boolean checking, HoldEntry hold) {
         return new ClusterEntry(
-                "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), null);
+                "racks", "hosts", state, "", AT, AT, checking, null, List.of(), List.of(), List.of(), null, hold);
     }
 }

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.quiesce.api.HoldEntry;
 import io.quiesce.api.Question;
 import io.quiesce.api.Receipt;
 import io.quiesce.api.RunPage;
@@ -27,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -340,6 +342,14 @@ class RemoteCommandsTest {
 
         assertThat(session.out()).contains("racks", state.replace('-', ' '));
         assertThat(session.exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void statusShowsAHold() {
+        HoldEntry hold = new HoldEntry("2027-01-31", true, "closing", "olga", Instant.EPOCH);
+        server.on("GET /clusters", List.of(cluster("serves-data", false, hold)));
+
+        assertThat(script("status").out()).contains("racks is on hold until 2027-01-31 (overdue), by olga: closing");
     }
 
     @Test

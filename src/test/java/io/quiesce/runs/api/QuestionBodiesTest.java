@@ -27,6 +27,7 @@ class QuestionBodiesTest {
                 "",
                 Instant.EPOCH,
                 List.of(),
+                "",
                 null,
                 true,
                 true,

@@ -1,0 +1,3 @@
+package io.quiesce.api;
+
+public record LiftRequest(String reason) {}

@@ -1,0 +1,81 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.approval.ClusterRules;
+import io.quiesce.approval.Hold;
+import io.quiesce.approval.Holds;
+import io.quiesce.basics.Starter;
+import io.quiesce.inventory.ClusterRight;
+import io.quiesce.inventory.Inventory;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.runbooks.questions.Respondent;
+import io.quiesce.steps.support.StartRefused;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.springframework.stereotype.Component;
+
+/** Refuses a start for the groups of its cluster, or for a hold. Neither stops the shutdown for a power failure. */
+@Component
+final class StartRights {
+
+    /** The group by which the approval rules let the timer of a diagram start runs. */
+    private static final String TIMERS = "timer";
+
+    private final ClusterRules rules;
+    private final Holds holds;
+    private final Inventory inventory;
+    private final Leases leases;
+
+    StartRights(ClusterRules rules, Holds holds, Inventory inventory, Leases leases) {
+        this.rules = rules;
+        this.holds = holds;
+        this.inventory = inventory;
+        this.leases = leases;
+    }
+
+    /** @throws StartRefused if the run may not start */
+    void require(
+            Respondent starter,
+            ProcessDefinition runbook,
+            Lease lease,
+            Optional<ReadOnlyRun.Kind> readOnly,
+            Optional<ChildRun> child) {
+        // a child has the right of its parent; its approval is checked anew
+        if (child.isEmpty()
+                && !readOnly.equals(Optional.of(ReadOnlyRun.Kind.STATUS))
+                && !starter.name().equals(Starter.SCHEDULE)) {
+            Collection<String> groups = starter.name().equals(Starter.TIMER) ? List.of(TIMERS) : starter.groups();
+            rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
+                throw StartRefused.forGroups(why, runbook, lease.cluster());
+            });
+        }
+        if (readOnly.isEmpty()
+                && !starter.groups().contains(Starter.POWER_FAILURE)
+                && child.filter(this::mustGoOn).isEmpty()) {
+            firstHold(lease).ifPresent(hold -> {
+                throw StartRefused.forLock(hold.refusal(), runbook, lease.cluster());
+            });
+        }
+    }
+
+    /** A site or a shutdown that has begun is not stopped halfway, since a power failure may count on it. */
+    private boolean mustGoOn(ChildRun child) {
+        Lease parent = leases.ofRun(child.parentId());
+        return inventory.site(parent.cluster()).isPresent()
+                || inventory.require(parent.cluster()).stack().shutdownRunbook().equals(parent.runbook());
+    }
+
+    private Optional<Hold> firstHold(Lease lease) {
+        List<String> clusters = inventory
+                .site(lease.cluster())
+                .map(site -> SiteStart.clustersToLock(site, lease))
+                .orElse(List.of(lease.cluster()));
+        return holds.all().values().stream()
+                .filter(hold -> clusters.contains(hold.cluster()))
+                .findFirst();
+    }
+}
