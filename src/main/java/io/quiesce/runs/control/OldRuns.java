@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 /**
  * Removes runs that ended long ago, if a setting asks for it. Always removes all but the latest routine runs.
  *
- * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. These runs
+ * <p>One transaction removes both the engine's history and our evidence, so a run is never half visible. A seal names it first. These runs
  * stay, however old they are:
  *
  * <ul>
