@@ -2,11 +2,21 @@ package io.quiesce.access;
 
 import io.quiesce.approval.ClusterRules;
 import java.lang.reflect.Proxy;
+import org.camunda.bpm.engine.impl.persistence.entity.UserEntity;
+import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
+import org.camunda.bpm.engine.impl.interceptor.Session;
+import org.camunda.bpm.engine.impl.identity.WritableIdentityProvider;
+import org.camunda.bpm.engine.impl.identity.IdentityOperationResult;
+import org.camunda.bpm.engine.impl.context.Context;
+import org.springframework.util.ReflectionUtils;
+import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Method;
+import java.util.function.Supplier;
+import io.quiesce.audit.AuditLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.authorization.Permissions;
@@ -16,7 +26,6 @@ import org.camunda.bpm.engine.impl.cfg.CommandChecker;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.cfg.auth.DefaultAuthorizationProvider;
 import org.camunda.bpm.engine.impl.cmd.StartProcessInstanceAtActivitiesCmd;
-import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
@@ -32,14 +41,17 @@ import org.camunda.bpm.engine.repository.Deployment;
  *   <li>A user who deploys may not delete the deployment, which would delete runs and their history with it.
  *   <li>Only administrators may start a runbook in the middle, which could skip the approval.
  *   <li>The groups of a cluster narrow all rights on its runs: see {@link ClusterChecks}.
+ *   <li>Nobody changes a user, a group or a membership without an event in the audit log.
  * </ul>
  */
 public final class EngineRules extends AbstractProcessEnginePlugin {
 
     private final Supplier<ClusterRules> rules;
+    private final Supplier<AuditLog> audit;
 
-    public EngineRules(Supplier<ClusterRules> rules) {
+    public EngineRules(Supplier<ClusterRules> rules, Supplier<AuditLog> audit) {
         this.rules = rules;
+        this.audit = audit;
     }
 
     @Override
@@ -52,12 +64,14 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
                 withStartCheck(engine.getCustomPreCommandInterceptorsTxRequiresNew(), engine));
     }
 
-    /** Comes after the engine's own checkers, so that a missing role is named first. */
     @Override
     public void postInit(ProcessEngineConfigurationImpl engine) {
+        // after the engine's own checkers, so that a missing role is named first
         ClusterChecks checks = new ClusterChecks(rules, EngineRules::callersGroups);
         engine.getCommandCheckers().add((CommandChecker) Proxy.newProxyInstance(
                 CommandChecker.class.getClassLoader(), new Class<?>[] {CommandChecker.class}, checks));
+        engine.getSessionFactories()
+                .computeIfPresent(WritableIdentityProvider.class, (type, providers) -> new RecordedProviders(providers));
     }
 
     private static Optional<List<String>> callersGroups() {
@@ -78,6 +92,44 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
     static boolean isAdministrator(Authentication person) {
         List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
         return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
+    }
+
+    /** Wraps the provider through which every change passes, with or without a login, in the engine's transaction. */
+    private final class RecordedProviders implements SessionFactory {
+
+        private final SessionFactory providers;
+
+        RecordedProviders(SessionFactory providers) {
+            this.providers = providers;
+        }
+
+        @Override
+        public Class<?> getSessionType() {
+            return WritableIdentityProvider.class;
+        }
+
+        @Override
+        public Session openSession() {
+            Session provider = providers.openSession();
+            return (Session) Proxy.newProxyInstance(
+                    getSessionType().getClassLoader(),
+                    new Class<?>[] {getSessionType()},
+                    (proxy, method, values) -> call(provider, method, values == null ? new Object[0] : values));
+        }
+
+        private @Nullable Object call(Session provider, Method method, Object[] values) {
+            boolean setsPassword = values.length > 0 && values[0] instanceof UserEntity user && user.hasNewPassword();
+            Object result = ReflectionUtils.invokeMethod(method, provider, values);
+            if (result instanceof IdentityOperationResult done
+                    && !IdentityOperationResult.OPERATION_NONE.equals(done.getOperation())) {
+                String person = Context.getCommandContext().getAuthenticatedUserId();
+                boolean isNew = IdentityOperationResult.OPERATION_CREATE.equals(done.getOperation());
+                (person == null ? IdentityChanges.BY_QUIESCE : new IdentityChanges(person))
+                        .of(method.getName(), values, isNew, setsPassword)
+                        .ifPresent(event -> audit.get().record(event));
+            }
+            return result;
+        }
     }
 
     private static final class DeployersMayOnlyRead extends DefaultAuthorizationProvider {

@@ -1,5 +1,9 @@
 package io.quiesce.access;
 
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.Collection;
+import java.util.ArrayList;
 import static org.camunda.bpm.engine.authorization.Authorization.ANY;
 import static org.camunda.bpm.engine.authorization.Authorization.AUTH_TYPE_GLOBAL;
 import static org.camunda.bpm.engine.authorization.Authorization.AUTH_TYPE_GRANT;
@@ -32,12 +36,15 @@ public final class Rights {
         this.authorizations = authorizations;
     }
 
-    public void establish() {
+    /** Returns the rights that it has revoked. */
+    public List<Authorization> establish() {
+        List<Authorization> revoked = new ArrayList<>();
         for (WorkGroup group : WorkGroup.values()) {
             establishGroup(group.id(), group.title(), group.duties());
             group.grants().forEach(grant -> establish(group, grant));
-            revokeUnlistedRights(group);
+            revoked.addAll(revokeUnlistedRights(group));
         }
+        return revoked;
     }
 
     /** Camunda Admin has no description for a group, so the name tells its duties. A name that somebody chose stays. */
@@ -90,15 +97,16 @@ public final class Rights {
         return authorization;
     }
 
-    private void revokeUnlistedRights(WorkGroup group) {
+    private Collection<Authorization> revokeUnlistedRights(WorkGroup group) {
         List<Authorization> general = rightsOf(group).resourceId(ANY).list();
         List<Authorization> applications =
                 rightsOf(group).resourceType(Resources.APPLICATION).list();
+        Map<String, Authorization> unlisted = new TreeMap<>();
         Stream.concat(general.stream(), applications.stream())
                 .filter(found -> group.grants().stream().noneMatch(grant -> matches(found, grant)))
-                .map(Authorization::getId)
-                .distinct()
-                .forEach(authorizations::deleteAuthorization);
+                .forEach(found -> unlisted.put(found.getId(), found));
+        unlisted.keySet().forEach(authorizations::deleteAuthorization);
+        return unlisted.values();
     }
 
     private AuthorizationQuery rightsOf(WorkGroup group) {

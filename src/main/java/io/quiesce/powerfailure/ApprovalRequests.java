@@ -1,5 +1,9 @@
 package io.quiesce.powerfailure;
 
+import java.util.Locale;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.notifications.Appeal;
 import io.quiesce.plan.TimeFormat;
@@ -21,11 +25,13 @@ public final class ApprovalRequests {
     private final Approvals approvals;
     private final Appeal appeal;
     private final TransactionTemplate transaction;
+    private final AuditLog audit;
 
-    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction) {
+    ApprovalRequests(Approvals approvals, Appeal appeal, TransactionTemplate transaction, AuditLog audit) {
         this.approvals = approvals;
         this.appeal = appeal;
         this.transaction = transaction;
+        this.audit = audit;
     }
 
     /** Whether the approvers have an address for notices. If not, the requester has to tell them. */
@@ -36,26 +42,30 @@ public final class ApprovalRequests {
     /** Stores a request and notifies the approvers. */
     public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
-        transaction.executeWithoutResult(status -> appeal.ask(
-                subject(approvals.ask(clusters, backend, reason, until, person)),
+transaction.executeWithoutResult(status -> {
+long no = approvals.ask(clusters, backend, reason, until, person);
+        appeal.ask(
+                subject(no),
                 Approval.APPROVER,
                 String.join(", ", clusters),
                 "Approve a shutdown for when the power fails?",
                 "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
                         .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),
-                "in-advance"));
+                "in-advance");
+record(no, person, "Asked for");
+});
     }
 
     /** False if the approval has changed since the person looked at it. */
     public boolean approve(long no, String person) {
         return Boolean.TRUE.equals(
-                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person + " approved it.")));
+                transaction.execute(status -> closeIf(approvals.approve(no, person), no, person, "Approved")));
     }
 
     /** Returns false if the approval was already withdrawn. */
     public boolean withdraw(long no, String person) {
         return Boolean.TRUE.equals(
-                transaction.execute(status -> closeIf(approvals.withdraw(no, person), no, person + " withdrew it.")));
+                transaction.execute(status -> closeIf(approvals.withdraw(no, person), no, person, "Withdrew")));
     }
 
     /** Closes the questions of expired requests, so that the approvers' webhook gets an all-clear. */
@@ -73,11 +83,25 @@ public final class ApprovalRequests {
         }
     }
 
-    private boolean closeIf(boolean isNews, long no, String how) {
+    private boolean closeIf(boolean isNews, long no, String person, String verb) {
         if (isNews) {
-            appeal.close(subject(no), how);
+            appeal.close(subject(no), "%s %s it.".formatted(person, verb.toLowerCase(Locale.ROOT)));
+            record(no, person, verb);
         }
         return isNews;
+    }
+
+    private void record(long no, String person, String verb) {
+        Approval approval = approvals.find(no).orElseThrow();
+        for (String cluster : approval.clusters()) {
+            audit.record(AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " a shutdown for when the power fails")
+                    .withCluster(cluster)
+                    .withComment(approval.reason())
+                    .with("approval", no)
+                    .with("requestedBy", approval.askedBy())
+                    .with("until", approval.until())
+                    .with("backend", approval.backend()));
+        }
     }
 
     private static String subject(long no) {

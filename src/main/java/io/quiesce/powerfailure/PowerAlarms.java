@@ -39,7 +39,8 @@ final class PowerAlarms {
     void shutdownCannotBegin(PowerReport report, String why) {
         String cluster = report.cluster();
         if (alarm.raise(hourlyKey(report, why), "", cluster, "The power fails, and the shutdown cannot begin", why)) {
-            attempts.keep(Optional.empty(), report.person(), (cluster + ": the shutdown cannot begin. " + why).strip());
+            String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
+attempts.keep(Optional.empty(), cluster, report.person(), sentence, sentence);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quiesce.reload;
 
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.inventory.Cluster;
@@ -37,15 +38,17 @@ public final class InventoryPoll {
 
     private final WatchedInventory file;
     private final InventoryInForce inForce;
+    private final InventoryChanges changes;
     private final Set<Runnable> dueListeners = new LinkedHashSet<>();
     private Inventory.Entries announced;
     private List<PendingChange> loggedPending = List.of();
     private String loggedRefusal = "";
     private String loggedFailure = "";
 
-    InventoryPoll(WatchedInventory file, InventoryInForce inForce) {
+    InventoryPoll(WatchedInventory file, InventoryInForce inForce, AuditLog audit) {
         this.file = file;
         this.inForce = inForce;
+        this.changes = new InventoryChanges(file, audit);
         this.announced = inForce.inventory().entries();
     }
 
@@ -62,7 +65,7 @@ public final class InventoryPoll {
 
     /** A change of the file takes two polls. Never throws, since a scheduled task that throws is not run again. */
     public synchronized void poll() {
-        boolean worked = attempt(this::look);
+        boolean worked = attempt(this::look) && attempt(changes::record);
         dueListeners.removeIf(this::attempt);
         if (worked && dueListeners.isEmpty()) {
             loggedFailure = "";
@@ -84,31 +87,10 @@ public final class InventoryPoll {
         loggedPending = pending;
         Inventory.Entries now = inForce.inventory().entries();
         if (!now.equals(announced)) {
-            log.info("The inventory {} is read again. Added, changed or removed: {}", file.file(), changed(now));
+            log.info("The inventory {} is read again. Added, changed or removed: {}", file.file(), InventoryChanges.changed(announced, now));
             announced = now;
             dueListeners.addAll(inForce.listeners());
         }
-    }
-
-    private Set<String> changed(Inventory.Entries now) {
-        Map<String, Object> before = byName(announced);
-        Map<String, Object> after = byName(now);
-        Set<String> names = new TreeSet<>(before.keySet());
-        names.addAll(after.keySet());
-        names.removeIf(name -> Objects.equals(before.get(name), after.get(name)));
-        return names;
-    }
-
-    private static Map<String, Object> byName(Inventory.Entries entries) {
-        Map<String, Object> byName = new HashMap<>();
-        for (Cluster cluster : entries.clusters()) {
-            byName.put(cluster.name(), cluster);
-        }
-        for (Site site : entries.sites()) {
-            byName.put(site.name(), site);
-        }
-        entries.approvals().forEach((name, keys) -> byName.merge(name, keys, List::of));
-        return byName;
     }
 
     private boolean attempt(Runnable task) {

@@ -1,5 +1,8 @@
 package io.quiesce.runbooks;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.ChildRuns;
@@ -43,6 +46,7 @@ final class RunEnd {
     private final ReadOnlyEnds readOnly;
     private final ChildRuns children;
     private final RunTimes times;
+    private final AuditLog audit;
 
     RunEnd(
             Leases leases,
@@ -52,7 +56,7 @@ final class RunEnd {
             List<RunOver> listeners,
             ReadOnlyEnds readOnly,
             ChildRuns children,
-            RunTimes times) {
+            RunTimes times, AuditLog audit) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
@@ -61,6 +65,7 @@ final class RunEnd {
         this.children = children;
         this.readOnly = readOnly;
         this.times = times;
+        this.audit = audit;
     }
 
     void ended(ExecutionEntity process) {
@@ -85,12 +90,20 @@ final class RunEnd {
                 if (good && !lease.settings().containsKey(NodeSelector.NODE)) {
                     times.keep(lease);
                 }
+                recordEnd(lease, outcome, good);
                 log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
                 deleted(lease, person.name(), process.getDeleteReason());
             }
         });
+    }
+
+    private void recordEnd(Lease lease, String outcome, boolean good) {
+        audit.record(AuditEvent.of(AuditKind.RUN_ENDED, lease.person(), ("The run ended: " + outcome).strip())
+                .withRun(lease.runId())
+                .with("outcome", outcome)
+                .with("good", good));
     }
 
     private static boolean isGood(ExecutionEntity process, String outcome) {
@@ -117,6 +130,11 @@ final class RunEnd {
             String by = person.isEmpty() ? "" : " by " + person;
             String why = reason == null || reason.isBlank() ? "." : ": " + reason;
             transcript.note(lease.runId(), person, "The run was deleted" + by + why);
+            audit.record(AuditEvent.of(AuditKind.RUN_DELETED, person, "Deleted the run")
+                    .withRun(lease.runId())
+                    .withComment(Objects.toString(reason, "")));
+        } else {
+            recordEnd(lease, UndrawnAbort.OUTCOME, false);
         }
         work.beginBeside(lease.runId(), lease.runbook(), CLEAN_UP, lease.person());
     }

@@ -106,7 +106,8 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
                 String request = refusal.requestDescription().isEmpty()
                         ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
                         : refusal.requestDescription();
-                attempts.getObject().keep(Optional.empty(), Starter.TIMER, request + ": " + refusal.getMessage());
+                String why = request + ": " + refusal.getMessage();
+attempts.getObject().keep(Optional.empty(), refusal.cluster(), Starter.TIMER, why, why);
             }
         }
     }

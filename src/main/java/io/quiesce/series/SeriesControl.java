@@ -45,7 +45,7 @@ public final class SeriesControl {
                 return Optional.of("No further node is waiting, so there is nothing to pause.");
             }
             return store.requestPause(runId, person)
-                    ? record(runId, person, "pause", "", "asked for a pause before the next node.")
+                    ? record(runId, "", person, "pause", "", "asked for a pause before the next node.")
                     : Optional.of("The series is paused already, or is about to pause.");
         });
     }
@@ -55,7 +55,7 @@ public final class SeriesControl {
         return atWork(
                 runId,
                 series -> store.requestPause(runId, null)
-                        ? record(runId, person, "resume", "", "withdrew the request for a pause.")
+                        ? record(runId, "", person, "resume", "", "withdrew the request for a pause.")
                         : Optional.of("No pause is requested. To resume a paused series, answer its question."));
     }
 
@@ -64,7 +64,7 @@ public final class SeriesControl {
         return change(runId, turn, TurnState.WAITING, found -> {
             boolean skipped = store.skip(runId, found, person);
             if (skipped) {
-                record(runId, person, "skip", turn + ": " + reason, "skipped %s: %s".formatted(turn, reason));
+                record(runId, turn, person, "skip", turn + ": " + reason, "skipped %s: %s".formatted(turn, reason));
             }
             return skipped;
         });
@@ -75,7 +75,7 @@ public final class SeriesControl {
         return change(runId, turn, TurnState.SKIPPED, found -> {
             boolean requeued = store.requeue(runId, found);
             if (requeued) {
-                record(runId, person, "requeue", turn, "put %s back into the series.".formatted(turn));
+                record(runId, turn, person, "requeue", turn, "put %s back into the series.".formatted(turn));
             }
             return requeued;
         });
@@ -121,8 +121,11 @@ public final class SeriesControl {
                 transaction.execute(status -> request.apply(series.get()).orElse(null)));
     }
 
-    private Optional<String> record(String runId, String person, String choice, String comment, String note) {
-        transcript.recordDecision(runId, "", WHERE, person, choice, comment, "{}");
+    /** @param turn the node, or the cluster of a site; empty if the request is about the whole series */
+    private Optional<String> record(String runId, String turn, String person, String choice, String comment, String note) {
+        boolean ofSite = store.of(runId).filter(Series::ofSite).isPresent();
+        transcript.recordSteering(
+                runId, WHERE, person, choice, comment, event -> ofSite ? event.withCluster(turn) : event.withNode(turn));
         transcript.note(runId, person, person + " " + note);
         return Optional.empty();
     }

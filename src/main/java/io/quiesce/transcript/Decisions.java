@@ -1,5 +1,10 @@
 package io.quiesce.transcript;
 
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.jdbc.support.KeyHolder;
+import io.quiesce.transcript.decisions.DecisionEvents;
+import java.util.function.UnaryOperator;
+import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Json;
 import io.quiesce.transcript.decisions.Answer;
@@ -42,6 +47,12 @@ public final class Decisions {
 
     /** Records an answer in the caller's transaction, so it is stored only if it takes effect. */
     public void record(Answer answer) {
+        record(answer, UnaryOperator.identity());
+    }
+
+    /** @param addition adds to the audit event what the answer does not tell */
+    public void record(Answer answer, UnaryOperator<AuditEvent> addition) {
+        KeyHolder no = new GeneratedKeyHolder();
         AnsweredTask task = answer.task();
         DecisionScope scope = answer.scope();
         String sql =
@@ -57,12 +68,19 @@ public final class Decisions {
                 .params(Json.write(new TreeSet<>(scope.objects())), Json.write(new TreeSet<>(scope.unclear())))
                 .param(answer.forceRequest().orElse(null))
                 .param(Transcript.cut(answer.label()))
-                .update();
+                .update(no, "no");
         new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
+        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId()));
+        audit.record(addition.apply(events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
     }
 
     /** Returns a run's decisions, oldest first. An answer at <i>Confirm force</i> is part of the decision it is about. */
     public List<Decision> of(String runId) {
+        return stored(jdbc, runId);
+    }
+
+    /** Like {@link #of}, for a migration. */
+    public static List<Decision> stored(JdbcClient jdbc, String runId) {
         String sql =
                 """
                 select task_id, task, question, person, decided_at, choice, step, objects, unclear, confirm_task_id,

@@ -49,7 +49,7 @@ final class HostChanges {
                 """
                 select outcome is null or outcome <> 'exited' or (kind = 'long_act' and exit_code = 0) from command
                 where command_id = ? and no < ? and (outcome is null or outcome <> 'not started')
-                order by no desc fetch first 1 rows only""";
+                order by sent_at desc, no desc fetch first 1 rows only""";
         return jdbc.sql(sql)
                 .params(command.id(), number)
                 .query(Boolean.class)

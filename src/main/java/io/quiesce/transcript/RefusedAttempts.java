@@ -1,5 +1,8 @@
 package io.quiesce.transcript;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Starter;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,13 +26,15 @@ public final class RefusedAttempts {
     private final Transcript transcript;
     private final TransactionTemplate atOnce;
     private final Clock clock;
+    private final AuditLog audit;
 
-    RefusedAttempts(JdbcClient jdbc, Transcript transcript, PlatformTransactionManager transactions, Clock clock) {
+    RefusedAttempts(JdbcClient jdbc, Transcript transcript, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
         this.transcript = transcript;
         this.atOnce = new TransactionTemplate(transactions);
         this.atOnce.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         this.clock = clock;
+        this.audit = audit;
     }
 
     /** A refused attempt that belongs to no run. */
@@ -41,6 +46,22 @@ public final class RefusedAttempts {
      * @param why the sentence that the person was told
      */
     public void keep(Optional<String> runId, String person, String why) {
+        keep(runId, "", person, why, why);
+    }
+
+    /**
+     * Like {@link #keep(Optional, String, String)}. Beyond a flood of attempts, only the audit log counts them.
+     *
+     * @param cluster empty if it is unknown, or that of the run
+     * @param brief the sentence for the audit log, which quotes no host
+     */
+    public void keep(Optional<String> runId, String cluster, String person, String why, String brief) {
+        audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, person, "Was refused: " + brief)
+                .withRun(runId.orElse(""))
+                .withCluster(cluster));
+        if (audit.isFlood(AuditKind.REFUSED, person)) {
+            return;
+        }
         atOnce.executeWithoutResult(status -> {
             if (runId.isPresent()) {
                 transcript.note(runId.get(), person, "%s was refused: %s".formatted(person, why));

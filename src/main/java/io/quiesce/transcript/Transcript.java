@@ -1,5 +1,7 @@
 package io.quiesce.transcript;
 
+import java.util.function.UnaryOperator;
+import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.SecretMask;
 import io.quiesce.command.Command;
@@ -325,6 +327,14 @@ public final class Transcript {
         AnsweredTask where = new AnsweredTask(runId, runId, taskId, task, Question.CUSTOM);
         new Decisions(jdbc, clock, audit)
                 .record(new Answer(where, person, choice, comment, shown, DecisionScope.NONE, Optional.empty()));
+    }
+
+    /** Like {@link #recordDecision}, for a decision about a series that a person makes on the page of the run. */
+    public void recordSteering(
+            String runId, String task, String person, String choice, String comment, UnaryOperator<AuditEvent> about) {
+        AnsweredTask where = new AnsweredTask(runId, runId, "", task, Question.CUSTOM);
+        new Decisions(jdbc, clock, audit)
+                .record(new Answer(where, person, choice, comment, "{}", DecisionScope.NONE, Optional.empty()), about);
     }
 
     /** The last answers of a run for a report, the latest first. Steps read {@link Decisions} instead. */

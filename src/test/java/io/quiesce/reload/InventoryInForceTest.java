@@ -1,5 +1,8 @@
 package io.quiesce.reload;
 
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import java.time.Clock;
+import io.quiesce.audit.AuditInMemory;
 import static io.quiesce.reload.InventoryOnDisk.bmc;
 import static io.quiesce.reload.InventoryOnDisk.cluster;
 import static io.quiesce.reload.InventoryOnDisk.site;
@@ -55,7 +58,7 @@ class InventoryInForceTest {
             file = write(folder.resolve(name + ".yml"), text);
             WatchedInventory watched = new WatchedInventory(file, Stacks.KNOWN);
             inForce = new InventoryInForce(watched, new RunInventories(jdbc));
-            poll = new InventoryPoll(watched, inForce);
+            poll = new InventoryPoll(watched, inForce, AuditInMemory.log(jdbc, new DataSourceTransactionManager(), Clock.systemUTC()));
         }
 
         void save(String... parts) {

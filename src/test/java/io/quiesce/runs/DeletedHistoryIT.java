@@ -1,5 +1,9 @@
 package io.quiesce.runs;
 
+import org.springframework.jdbc.core.simple.JdbcClient;
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditInMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -155,7 +159,10 @@ class DeletedHistoryIT extends WithPages {
             assertThat(gone.statusCode()).isEqualTo(404);
             assertThat(gone.body()).contains(RUNBOOK, "ovs-lab", "was deleted", "by adam at");
         }
-        assertThat(get("olga", "/runs/refused").body()).contains("The history of the run " + run);
+        assertThat(AuditInMemory.entries(bean(JdbcClient.class), AuditKind.HISTORY_DELETED))
+                .filteredOn(entry -> entry.runId().equals(run))
+                .extracting(AuditEntry::person)
+                .containsExactly("adam");
     }
 
     private void deleteDefinition(String key) {

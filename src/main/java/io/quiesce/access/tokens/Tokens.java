@@ -1,5 +1,9 @@
 package io.quiesce.access.tokens;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import org.springframework.transaction.support.TransactionOperations;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.access.tokens.TokenRows.Row;
 import io.quiesce.api.IssuedToken;
 import io.quiesce.api.TokenEntry;
@@ -40,19 +44,21 @@ public final class Tokens {
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N} ._-]{1," + MAX_NAME + "}");
     private static final Duration LISTED_AFTER_END = Duration.ofDays(30);
 
-    private static final Logger log = LoggerFactory.getLogger(Tokens.class);
-
     private final TokenRows rows;
     private final Owners owners;
     private final Clock clock;
     private final ZoneId zone;
+    private final AuditLog audit;
+    private final TransactionOperations transaction;
     private final SecureRandom random = new SecureRandom();
 
-    Tokens(TokenRows rows, Owners owners, Clock clock, ZoneId zone) {
+    Tokens(TokenRows rows, Owners owners, Clock clock, ZoneId zone, AuditLog audit, TransactionOperations transaction) {
         this.rows = rows;
         this.owners = owners;
         this.clock = clock;
         this.zone = zone;
+        this.audit = audit;
+        this.transaction = transaction;
     }
 
     public static boolean looksLikeOne(String secret) {
@@ -95,6 +101,7 @@ public final class Tokens {
                 .filter(name -> !name.isEmpty())
                 .orElse(caller.login());
         caller.mayNotIssueFor(owner, serviceAccounts(caller)).ifPresent(why -> {
+            audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, caller.login(), "Was refused: " + why));
             throw new TokenRefused(HttpStatus.FORBIDDEN, why);
         });
         String name = name(Objects.toString(request.name(), "").strip());
@@ -106,8 +113,10 @@ public final class Tokens {
         String secret = PREFIX + HexFormat.of().formatHex(bytes);
         Row row = new Row(UUID.randomUUID().toString(), name, owner, caller.login(), clock.instant(), end, null);
         owners.bind(owner, row.id(), !owner.equals(caller.login()));
-        rows.insert(row, Sha256.of(secret));
-        log.info("{} made the token '{}' of {}", caller.login(), name, owner);
+        transaction.executeWithoutResult(status -> {
+            rows.insert(row, Sha256.of(secret));
+            audit.record(event(AuditKind.TOKEN_ISSUED, caller, "Made", row).with("expires", end));
+        });
         return new IssuedToken(entry(row), secret);
     }
 
@@ -116,10 +125,18 @@ public final class Tokens {
         Row row = rows.withId(id)
                 .filter(found -> caller.manages(found.owner()))
                 .orElseThrow(() -> new TokenRefused(HttpStatus.NOT_FOUND, "You have no token '%s'.".formatted(id)));
-        if (rows.revoke(id, caller.login(), clock.instant())) {
-            log.info("{} revoked the token '{}' of {}", caller.login(), row.name(), row.owner());
-        }
+        transaction.executeWithoutResult(status -> {
+            if (rows.revoke(id, caller.login(), clock.instant())) {
+                audit.record(event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row));
+            }
+        });
         return entry(rows.withId(id).orElseThrow());
+    }
+
+    private static AuditEvent event(AuditKind kind, Caller caller, String verb, Row token) {
+        return AuditEvent.of(kind, caller.login(), "%s the token '%s' of %s".formatted(verb, token.name(), token.owner()))
+                .with("token", token.id())
+                .with("user", token.owner());
     }
 
     LocalDate today() {

@@ -1,5 +1,8 @@
 package io.quiesce.access.web;
 
+import org.springframework.beans.factory.ObjectProvider;
+import io.quiesce.access.IdentityChanges;
+import io.quiesce.audit.AuditLog;
 import static jakarta.servlet.DispatcherType.ASYNC;
 import static jakarta.servlet.DispatcherType.ERROR;
 import static jakarta.servlet.DispatcherType.FORWARD;
@@ -33,7 +36,6 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.boot.web.servlet.filter.OrderedRequestContextFilter;
@@ -124,8 +126,8 @@ class AccessConfiguration {
     };
 
     @Bean
-    static EngineRules engineRules(ObjectProvider<ClusterRules> rules) {
-        return new EngineRules(rules::getObject);
+    static EngineRules engineRules(ObjectProvider<ClusterRules> rules, ObjectProvider<AuditLog> audit) {
+        return new EngineRules(rules::getObject, audit::getObject);
     }
 
     @Bean
@@ -155,11 +157,11 @@ class AccessConfiguration {
 
     /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
     @Bean
-    SmartInitializingSingleton firstPeople(ProcessEngine engine, AccessSettings settings) {
+    SmartInitializingSingleton firstPeople(ProcessEngine engine, AuditLog audit, AccessSettings settings) {
         return () -> {
             IdentityService identities = engine.getIdentityService();
             Rights rights = new Rights(identities, engine.getAuthorizationService());
-            rights.establish();
+            rights.establish().forEach(revoked -> audit.record(IdentityChanges.BY_QUIESCE.revoked(revoked)));
             rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators", "the same as Administrators");
             rights.establishGroup(ServiceAccounts.GROUP, "Service accounts", "programs; never one of two people");
             rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));

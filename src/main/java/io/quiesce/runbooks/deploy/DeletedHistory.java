@@ -1,5 +1,8 @@
 package io.quiesce.runbooks.deploy;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -16,15 +19,17 @@ public final class DeletedHistory {
 
     private final JdbcClient jdbc;
     private final Clock clock;
+    private final AuditLog audit;
 
-    DeletedHistory(JdbcClient jdbc, Clock clock) {
+    DeletedHistory(JdbcClient jdbc, Clock clock, AuditLog audit) {
         this.jdbc = jdbc;
         this.clock = clock;
+        this.audit = audit;
     }
 
     /** Must be called while the engine still has the instance. */
     void record(String instanceId, String person) {
-        jdbc.sql(
+        int added = jdbc.sql(
                         """
                         insert into deleted_history
                             (instance_id, root_id, process_key, business_key, started_by, deleted_by, deleted_at)
@@ -34,23 +39,22 @@ public final class DeletedHistory {
                         where ID_ = ? and not exists (select 1 from deleted_history where instance_id = ID_)""")
                 .params(person, Instant.now(clock).atOffset(ZoneOffset.UTC), instanceId)
                 .update();
+        if (added > 0) {
+            jdbc.sql("select * from deleted_history where instance_id = ? and instance_id = root_id")
+                    .param(instanceId)
+                    .query(DeletedHistory::read)
+                    .optional()
+                    .ifPresent(run -> audit.record(
+                            AuditEvent.of(AuditKind.HISTORY_DELETED, person, "Deleted the history of a run of " + run.processKey())
+                                    .withRun(run.runId())
+                                    .with("startedBy", run.startedBy())));
+        }
     }
 
     /** Returns the deleted parts of a run, the run itself included. */
     public List<DeletedInstance> of(String runId) {
         return jdbc.sql("select * from deleted_history where root_id = ? order by deleted_at, process_key")
                 .param(runId)
-                .query(DeletedHistory::read)
-                .list();
-    }
-
-    /** Returns deleted runs without their phases, the latest deletion first. */
-    public List<DeletedInstance> latestRuns(int max) {
-        return jdbc.sql(
-                        """
-                        select * from deleted_history where instance_id = root_id
-                        order by deleted_at desc fetch first %d rows only"""
-                                .formatted(max))
                 .query(DeletedHistory::read)
                 .list();
     }

@@ -1,5 +1,10 @@
 package io.quiesce.runbooks.deploy;
 
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
+import org.camunda.bpm.engine.impl.history.handler.HistoryEventHandler;
+import org.camunda.bpm.engine.history.UserOperationLogEntry;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.runbooks.refusals.RequestRefused;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.ArrayList;
@@ -29,7 +34,7 @@ import org.springframework.stereotype.Component;
 /**
  * Keeps the engine's history in step with our evidence, because the record of a run is read from both. Nobody deletes
  * history directly, and the engine's own clean-up is off. History that goes with a deployment or a definition is
- * recorded in {@link DeletedHistory}.
+ * recorded in {@link DeletedHistory}. Deployments and the operations of people also go into the audit log.
  */
 @Component
 final class HistoryPlugin extends AbstractProcessEnginePlugin {
@@ -45,9 +50,11 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
             SetRemovalTimeToHistoricProcessInstancesCmd.class);
 
     private final ObjectProvider<DeletedHistory> deleted;
+    private final ObjectProvider<AuditLog> audit;
 
-    HistoryPlugin(ObjectProvider<DeletedHistory> deleted) {
+    HistoryPlugin(ObjectProvider<DeletedHistory> deleted, ObjectProvider<AuditLog> audit) {
         this.deleted = deleted;
+        this.audit = audit;
     }
 
     @Override
@@ -56,6 +63,20 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         engine.setCustomPostCommandInterceptorsTxRequired(
                 joined(engine.getCustomPostCommandInterceptorsTxRequired(), new RefuseDeletion()));
         engine.setCustomSessionFactories(joined(engine.getCustomSessionFactories(), new RecordDeletion()));
+        engine.setCustomPostDeployers(joined(engine.getCustomPostDeployers(), this::recordDeployment));
+    }
+
+    @Override
+    public void postInit(ProcessEngineConfigurationImpl engine) {
+        engine.setHistoryEventHandler(new RecordOperations(engine.getHistoryEventHandler()));
+    }
+
+    /** The engine also calls its deployers when it reloads an old deployment. */
+    private void recordDeployment(DeploymentEntity deployment) {
+        if (deployment.isNew()) {
+            String person = Context.getCommandContext().getAuthenticatedUserId();
+            audit.getObject().record(EngineOperations.deployed(deployment, person));
+        }
     }
 
     private static <T> List<T> joined(@Nullable List<T> present, T added) {
@@ -76,6 +97,38 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                                 + " remove old runs whole, set quiesce.runs.keep-for.");
             }
             return next.execute(command);
+        }
+    }
+
+    /** Wraps the engine's own handler, because an added one would get the entries of an operation one by one. */
+    private final class RecordOperations implements HistoryEventHandler {
+
+        private final HistoryEventHandler history;
+
+        RecordOperations(HistoryEventHandler history) {
+            this.history = history;
+        }
+
+        @Override
+        public void handleEvent(HistoryEvent event) {
+            history.handleEvent(event);
+        }
+
+        @Override
+        public void handleEvents(List<HistoryEvent> events) {
+            history.handleEvents(events);
+            List<UserOperationLogEntry> operation = events.stream()
+                    .filter(UserOperationLogEntry.class::isInstance)
+                    .map(UserOperationLogEntry.class::cast)
+                    .toList();
+            if (!operation.isEmpty()) {
+                EngineOperations.of(operation, this::deploymentName).ifPresent(event -> audit.getObject().record(event));
+            }
+        }
+
+        private String deploymentName(String id) {
+            DeploymentEntity found = Context.getCommandContext().getDeploymentManager().findDeploymentById(id);
+            return found == null || found.getName() == null ? id : found.getName();
         }
     }
 

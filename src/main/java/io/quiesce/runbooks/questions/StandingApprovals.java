@@ -137,7 +137,7 @@ public final class StandingApprovals {
                 grant.comment(),
                 shown.toString(),
                 DecisionScope.NONE,
-                Optional.empty()));
+                Optional.empty()), event -> event.with("standing", true));
         token.setVariable("decision", APPROVE);
         token.setVariable("comment", grant.comment());
     }

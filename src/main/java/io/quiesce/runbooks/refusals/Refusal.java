@@ -21,6 +21,16 @@ public interface Refusal {
         return "";
     }
 
+    /** Returns the cluster that a request without a run was about; empty if there is none. */
+    default String cluster() {
+        return "";
+    }
+
+    /** Returns a sentence for the audit log if the message may quote a host; otherwise empty. */
+    default String brief() {
+        return "";
+    }
+
     /** Whether the request is right, and only another run's cluster lock or a hold is in its way. */
     default boolean isForLock() {
         return false;

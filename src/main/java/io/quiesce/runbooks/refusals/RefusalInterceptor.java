@@ -45,7 +45,9 @@ public final class RefusalInterceptor extends CommandInterceptor {
     /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
     private void keep(RefusedRequest attempt, String person, RuntimeException problem) {
         try {
-            attempts.get().keep(run(attempt), person, attempt.why());
+            Optional<Refusal> refusal = Refusal.among(problem);
+            String brief = refusal.map(Refusal::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
+            attempts.get().keep(run(attempt), refusal.map(Refusal::cluster).orElse(""), person, attempt.why(), brief);
         } catch (RuntimeException unwritten) {
             problem.addSuppressed(unwritten);
         }

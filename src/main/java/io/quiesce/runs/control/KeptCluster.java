@@ -1,5 +1,8 @@
 package io.quiesce.runs.control;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.lease.Leases;
 import io.quiesce.runs.visitor.Privilege;
@@ -26,11 +29,13 @@ public final class KeptCluster {
     private final Leases leases;
     private final Work work;
     private final TransactionTemplate transaction;
+    private final AuditLog audit;
 
-    KeptCluster(Leases leases, Work work, PlatformTransactionManager transactions) {
+    KeptCluster(Leases leases, Work work, PlatformTransactionManager transactions, AuditLog audit) {
         this.leases = leases;
         this.work = work;
         this.transaction = new TransactionTemplate(transactions);
+        this.audit = audit;
     }
 
     /**
@@ -59,7 +64,13 @@ public final class KeptCluster {
             if (work.giveUpBeside(runId)) {
                 leases.keepAsEffectUnknown(runId);
             }
-            return leases.free(runId, visitor.person(), why);
+            boolean freed = leases.free(runId, visitor.person(), why);
+            if (freed) {
+                audit.record(AuditEvent.of(AuditKind.LOCK_RELEASED, visitor.person(), "Released the cluster lock")
+                        .withRun(runId)
+                        .withComment(why));
+            }
+            return freed;
         }));
         if (!given) {
             throw RunRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);

@@ -1,5 +1,10 @@
 package io.quiesce.runs.control;
 
+import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.basics.Starter;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runs.search.LastRuns;
@@ -107,6 +112,7 @@ final class OldRuns {
     private final Clock clock;
     private final Seals seals;
     private final ReadOnlyRuns readOnly;
+    private final AuditLog audit;
 
     OldRuns(
             RunsSettings settings,
@@ -117,7 +123,7 @@ final class OldRuns {
             PlatformTransactionManager transactions,
             Clock clock,
             Seals seals,
-            ReadOnlyRuns readOnly) {
+            ReadOnlyRuns readOnly, AuditLog audit) {
         this.settings = settings;
         this.needed = needed;
         this.lastRuns = lastRuns;
@@ -127,6 +133,7 @@ final class OldRuns {
         this.clock = clock;
         this.seals = seals;
         this.readOnly = readOnly;
+        this.audit = audit;
     }
 
     @Scheduled(initialDelay = 60_000, fixedDelay = 3_600_000)
@@ -242,7 +249,13 @@ final class OldRuns {
         delete("ACT_HI_OP_LOG", "ROOT_PROC_INST_ID_ = ?", run);
         delete("command_output", OF_COMMANDS, run);
         delete("unread_command", OF_COMMANDS, run);
-        EVIDENCE.forEach(table -> delete(table, "root_id = ?", run));
+        boolean routine = readOnly.of(run).filter(ReadOnlyRun::routine).isPresent();
+        int rows = EVIDENCE.stream().mapToInt(table -> delete(table, "root_id = ?", run)).sum();
+        // another engine may just have removed it
+        if (!routine && rows + instances.size() > 0) {
+            audit.record(AuditEvent.of(AuditKind.RUN_REMOVED, Starter.QUIESCE, "Removed the record of an old run")
+                    .withRun(run));
+        }
         // its plan-only children become routine runs like any other, which are removed soon
         delete("child_run", "parent_id = ?", run);
         delete("machine", OUTDATED_MACHINES, run);
@@ -261,7 +274,7 @@ final class OldRuns {
         return jdbc.sql(uses).param("run", run).query(Long.class).single() > 0;
     }
 
-    private void delete(String table, String condition, Object value) {
-        jdbc.sql("delete from " + table + " where " + condition).param(value).update();
+    private int delete(String table, String condition, Object value) {
+        return jdbc.sql("delete from " + table + " where " + condition).param(value).update();
     }
 }

@@ -1,5 +1,8 @@
 package io.quiesce.runs.control;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.RunList;
@@ -31,6 +34,7 @@ public final class StuckRun {
     private final Work work;
     private final Transcript transcript;
     private final ClusterPrivileges privileges;
+    private final AuditLog audit;
 
     StuckRun(
             ManagementService management,
@@ -39,7 +43,7 @@ public final class StuckRun {
             ActivityQueries activityQueries,
             Work work,
             Transcript transcript,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges, AuditLog audit) {
         this.management = management;
         this.identity = identity;
         this.runs = runs;
@@ -47,6 +51,7 @@ public final class StuckRun {
         this.work = work;
         this.transcript = transcript;
         this.privileges = privileges;
+        this.audit = audit;
     }
 
     /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
@@ -60,6 +65,7 @@ public final class StuckRun {
                         : RunRefused.notNow(RunSentences.NOTHING_STUCK);
             }
             transcript.note(runId, "%s had what was stuck tried again.".formatted(visitor.person()));
+            audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried what was stuck").withRun(runId));
             if (!jobs.isEmpty()) {
                 // only one attempt, so that the person sees the result at once
                 management.setJobRetries(jobs, 1);

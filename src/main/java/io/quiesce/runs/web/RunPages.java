@@ -30,7 +30,6 @@ final class RunPages {
     private final RunReader reader;
     private final RunList runs;
     private final RefusedAttempts attempts;
-    private final DeletedHistory deleted;
     private final WholePlans plans;
     private final Inventory inventory;
     private final ClusterPrivileges privileges;
@@ -40,7 +39,6 @@ final class RunPages {
             RunReader reader,
             RunList runs,
             RefusedAttempts attempts,
-            DeletedHistory deleted,
             WholePlans plans,
             Inventory inventory,
             ClusterPrivileges privileges,
@@ -48,7 +46,6 @@ final class RunPages {
         this.reader = reader;
         this.runs = runs;
         this.attempts = attempts;
-        this.deleted = deleted;
         this.plans = plans;
         this.inventory = inventory;
         this.privileges = privileges;
@@ -88,11 +85,10 @@ final class RunPages {
         return "plan";
     }
 
-    /** Lists refused attempts outside any run, such as starts and deployments. Also lists deleted runs. */
+    /** Lists refused attempts outside any run, such as starts and deployments. */
     @GetMapping("/runs/refused")
     String refusedAttempts(Model model) {
         model.addAttribute("attempts", attempts.latest(LATEST_ATTEMPTS));
-        model.addAttribute("deletedRuns", deleted.latestRuns(LATEST_ATTEMPTS));
         return "refused";
     }
 }

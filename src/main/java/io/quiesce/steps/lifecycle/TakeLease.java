@@ -1,5 +1,9 @@
 package io.quiesce.steps.lifecycle;
 
+import java.util.Objects;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.InputKind;
@@ -137,6 +141,7 @@ final class TakeLease implements JavaDelegate {
     private final InventoryInForce inForce;
     private final SecondPersonGuard secondPerson;
     private final StartRights rights;
+    private final AuditLog audit;
 
     TakeLease(
             StartCheck check,
@@ -151,7 +156,7 @@ final class TakeLease implements JavaDelegate {
             Inventory inventory,
             InventoryInForce inForce,
             SecondPersonGuard secondPerson,
-            StartRights rights) {
+            StartRights rights, AuditLog audit) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -165,6 +170,7 @@ final class TakeLease implements JavaDelegate {
         this.inForce = inForce;
         this.secondPerson = secondPerson;
         this.rights = rights;
+        this.audit = audit;
     }
 
     @Override
@@ -215,12 +221,28 @@ final class TakeLease implements JavaDelegate {
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
         Optional<ChildRun> child = children.claim(lease, runbook.getId());
         rights.require(Respondent.current(execution.getProcessEngineServices()), runbook, lease, readOnly, child);
-        readOnly.ifPresentOrElse(
-                kind -> readOnlyRuns.begin(lease, kind, child.isPresent() || isRoutine(lease, kind)),
-                () -> lock(lease, runbook, child));
+        boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind)).isPresent();
+        readOnly.ifPresentOrElse(kind -> readOnlyRuns.begin(lease, kind, routine), () -> lock(lease, runbook, child));
+        if (!routine) {
+            audit.record(started(lease, runbook, start).with("parent", child.map(ChildRun::parentId).orElse("")));
+        }
         transcript.indexStart(runId, start.nodes(), start.reason());
         execution.setProcessBusinessKey(start.businessKey());
         setVariables(execution.getProcessInstance(), start);
+    }
+
+    private static AuditEvent started(Lease lease, ProcessDefinition runbook, StartVariables start) {
+        String name = Objects.requireNonNullElse(runbook.getName(), runbook.getKey());
+        String text = (start.planOnly() ? "Started a plan-only run of '%s'" : "Started '%s'").formatted(name);
+        return AuditEvent.of(AuditKind.RUN_STARTED, lease.person(), text)
+                .withRun(lease.runId())
+                .withRunbook(lease.runbook())
+                .withCluster(lease.cluster())
+                .withNode(start.nodes().size() == 1 ? start.nodes().get(0) : "")
+                .withComment(lease.reason())
+                .with("version", runbook.getVersion())
+                .with("planOnly", start.planOnly())
+                .with("leaveOut", lease.settings().getOrDefault(Lease.LEAVE_OUT, ""));
     }
 
     private static void setVariables(DelegateExecution execution, StartVariables start) {

@@ -16,11 +16,13 @@ public final class StartRefused extends ProcessEngineException implements Refusa
     }
 
     private final String requestDescription;
+    private final String cluster;
     private final Obstacle obstacle;
 
     public StartRefused(String sentence) {
         super(sentence);
         this.requestDescription = "";
+        this.cluster = "";
         this.obstacle = Obstacle.REQUEST;
     }
 
@@ -30,6 +32,7 @@ public final class StartRefused extends ProcessEngineException implements Refusa
 
     private StartRefused(String sentence, ProcessDefinition runbook, String cluster, Obstacle obstacle) {
         super(sentence);
+        this.cluster = cluster;
         this.obstacle = obstacle;
         this.requestDescription = "%s, %s".formatted(runbook.getName(), cluster);
     }
@@ -40,6 +43,11 @@ public final class StartRefused extends ProcessEngineException implements Refusa
 
     public static StartRefused forGroups(String sentence, ProcessDefinition runbook, String cluster) {
         return new StartRefused(sentence, runbook, cluster, Obstacle.GROUPS);
+    }
+
+    @Override
+    public String cluster() {
+        return cluster;
     }
 
     @Override

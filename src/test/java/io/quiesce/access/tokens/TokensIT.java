@@ -1,5 +1,8 @@
 package io.quiesce.access.tokens;
 
+import org.springframework.transaction.support.TransactionOperations;
+import javax.sql.DataSource;
+import io.quiesce.audit.AuditInMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -47,7 +50,8 @@ class TokensIT {
     private static ProcessEngine engine;
 
     private final IdentityService identities = engine.getIdentityService();
-    private final JdbcClient jdbc = JdbcClient.create(TestRows.migratedDatabase());
+    private final DataSource database = TestRows.migratedDatabase();
+    private final JdbcClient jdbc = JdbcClient.create(database);
     private final People people =
             new People(identities, engine.getManagementService(), new PrintStream(OutputStream.nullOutputStream()));
     private final Tokens tokens = at(NOON);
@@ -86,7 +90,9 @@ class TokensIT {
                 new TokenRows(jdbc),
                 new Owners(identities),
                 Clock.fixed(now, ZoneOffset.UTC),
-                ZoneId.of("Europe/Berlin"));
+                ZoneId.of("Europe/Berlin"),
+AuditInMemory.log(database, Clock.fixed(now, ZoneOffset.UTC)),
+TransactionOperations.withoutTransaction());
     }
 
     private IssuedToken issue(Caller caller, String name, String owner) {

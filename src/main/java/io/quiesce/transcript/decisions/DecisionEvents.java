@@ -1,0 +1,208 @@
+package io.quiesce.transcript.decisions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.basics.Json;
+import io.quiesce.plan.Naming;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Words the stored decisions of one run as audit events, whichever release stored them. */
+public final class DecisionEvents {
+
+    /** The choices that go on past a failure or an unfinished wait. */
+    private static final Set<String> OVERRIDING = Set.of(Decision.SKIP, Decision.PROCEED, "accept");
+
+    private static final int NAMED = 5;
+
+    private final JdbcClient jdbc;
+    private final String runId;
+    private final List<Decision> decisions;
+
+    /** An event, and when it happened. */
+    public record DatedEvent(Instant at, AuditEvent event) {}
+
+    /** @param taskId empty for a decision on the page of the run, such as an abort */
+    private record Row(
+            Instant at,
+            String taskId,
+            String task,
+            Question question,
+            String person,
+            String choice,
+            String label,
+            String comment,
+            String shown) {
+
+        JsonNode shown(String variable) {
+            return Json.parse(shown).orElse(MissingNode.getInstance()).path(variable);
+        }
+
+        AuditEvent event(AuditKind kind, String text) {
+            return AuditEvent.of(kind, person, text).withComment(comment).with("choice", choice);
+        }
+    }
+
+    /** @param decisions all decisions of the run */
+    public DecisionEvents(JdbcClient jdbc, String runId, List<Decision> decisions) {
+        this.jdbc = jdbc;
+        this.runId = runId;
+        this.decisions = decisions;
+    }
+
+    /** Returns the event of one of the run's rows in the table of decisions. */
+    public DatedEvent of(long no) {
+        Row row = row("no = ?", no).orElseThrow();
+        return new DatedEvent(row.at(), event(row).withRun(runId));
+    }
+
+    private AuditEvent event(Row row) {
+        if (row.taskId().isEmpty()) {
+            return onPage(row);
+        }
+        if (row.question() == Question.CONFIRM_FORCE) {
+            return row.choice().equals("confirm") ? confirmation(row) : refusal(row);
+        }
+        if (row.question() == Question.APPROVE_PLAN) {
+            return row.choice().equals("approve") ? approval(row) : row.event(AuditKind.DECISION, "Rejected the plan");
+        }
+        Optional<Decision> decision = find(each -> each.taskId().equals(row.taskId()));
+        DecisionScope scope = decision.map(Decision::scope).orElse(DecisionScope.NONE);
+        if (decision.filter(Decision::forceful).isPresent()) {
+            return about(row.event(AuditKind.FORCE_REQUESTED, "Asked to force " + choice(row, scope)), row, scope);
+        }
+        String text = row.choice().equals(Decision.SKIP) && !scope.objects().isEmpty()
+                ? "Skipped " + names(scope)
+                : "Chose " + choice(row, scope);
+        AuditEvent event = about(row.event(AuditKind.DECISION, text), row, scope);
+        return OVERRIDING.contains(row.choice()) ? event.asForced() : event;
+    }
+
+    private static AuditEvent onPage(Row row) {
+        return switch (row.choice()) {
+            case "abort" -> row.event(AuditKind.RUN_ABORTED, "Aborted the run");
+            case "pause" -> row.event(AuditKind.DECISION, "Asked for a pause");
+            case "resume" -> row.event(AuditKind.DECISION, "Withdrew the request for a pause");
+            case "requeue" -> row.event(AuditKind.DECISION, "Put a skipped turn back into the series");
+            case Decision.SKIP ->
+                row.event(AuditKind.DECISION, "Skipped a turn of the series").asForced();
+            default -> row.event(AuditKind.DECISION, "Chose '%s'".formatted(row.choice()));
+        };
+    }
+
+    /** Names accepted findings by code and subject, because their sentences may quote a host. */
+    private static AuditEvent approval(Row row) {
+        JsonNode plan = row.shown("planView");
+        List<String> accepted = new ArrayList<>();
+        for (JsonNode finding : plan.path("findings")) {
+            if (finding.path("severity").asText().equals("needs consent")) {
+                accepted.add((finding.path("code").asText("") + " " + finding.path("subject").asText("")).strip());
+            }
+        }
+        String warnings = accepted.size() == 1 ? "a warning" : accepted.size() + " warnings";
+        AuditEvent event = row.event(
+                        AuditKind.PLAN_APPROVED,
+                        accepted.isEmpty() ? "Approved the plan" : "Approved the plan and accepted " + warnings)
+                .with("startedBy", plan.path("startedBy").asText(""))
+                .with("accepted", String.join(", ", accepted));
+        return accepted.isEmpty() ? event : event.asForced();
+    }
+
+    /** One event holds the request and its confirmation. Its person is the one who asked. */
+    private AuditEvent confirmation(Row second) {
+        Optional<Decision> decision = find(each -> each.confirmation()
+                .filter(confirmation -> confirmation.taskId().equals(second.taskId()))
+                .isPresent());
+        DecisionScope scope = decision.map(Decision::scope).orElse(DecisionScope.NONE);
+        Row first = decision.flatMap(request -> row("task_id = ?", request.taskId()))
+                .orElseGet(() -> requestAsShown(second));
+        AuditEvent event = first.event(AuditKind.FORCED, "Forced " + choice(first, scope))
+                .withSecondPerson(second.person())
+                .with("secondComment", second.comment())
+                .with("requestedAt", decision.isPresent() ? first.at() : "")
+                .asForced();
+        return about(event, first, scope);
+    }
+
+    private static AuditEvent refusal(Row second) {
+        Row first = requestAsShown(second);
+        String verb = first.person().equals(second.person()) ? "Withdrew the request" : "Refused";
+        return second.event(AuditKind.FORCE_REFUSED, "%s to force '%s'".formatted(verb, first.choice()))
+                .with("requestedBy", first.person());
+    }
+
+    private static Row requestAsShown(Row second) {
+        JsonNode force = second.shown("force");
+        String person = force.path("askedBy").asText("");
+        String choice = force.path("choice").asText("");
+        return new Row(
+                second.at(), "", "", Question.CUSTOM, person, choice, "", force.path("comment").asText(""), "{}");
+    }
+
+    private static String choice(Row row, DecisionScope scope) {
+        String choice = "'%s'".formatted(row.label().isEmpty() ? row.choice() : row.label());
+        return scope.objects().isEmpty() ? choice : choice + " for " + names(scope);
+    }
+
+    private static String names(DecisionScope scope) {
+        return Naming.firstFew(List.copyOf(new TreeSet<>(scope.objects())), NAMED);
+    }
+
+    private AuditEvent about(AuditEvent event, Row row, DecisionScope scope) {
+        return event.withNode(onlyNode(scope.objects()))
+                .with("task", row.task())
+                .with("step", scope.step())
+                .with("objectCount", scope.objects().isEmpty() ? "" : scope.objects().size())
+                .with("objects", String.join(", ", new TreeSet<>(scope.objects())));
+    }
+
+    /** Returns the empty text unless the decision is about one object, and the run knows that as a node. */
+    private String onlyNode(Set<String> objects) {
+        return objects.size() != 1
+                ? ""
+                : jdbc.sql("select node from command where root_id = ? and node = ? fetch first 1 rows only")
+                        .params(runId, objects.iterator().next())
+                        .query(String.class)
+                        .optional()
+                        .orElse("");
+    }
+
+    private Optional<Decision> find(Predicate<Decision> wanted) {
+        return decisions.stream().filter(wanted).reduce((earlier, later) -> later);
+    }
+
+    private Optional<Row> row(String condition, Object value) {
+        return jdbc.sql("select * from decision where root_id = ? and %s fetch first 1 rows only".formatted(condition))
+                .params(runId, value)
+                .query(DecisionEvents::read)
+                .optional();
+    }
+
+    private static Row read(ResultSet row, int index) throws SQLException {
+        String task = row.getString("task");
+        return new Row(
+                row.getObject("decided_at", OffsetDateTime.class).toInstant(),
+                row.getString("task_id"),
+                task,
+                Optional.ofNullable(row.getString("question"))
+                        .flatMap(Question::named)
+                        .orElseGet(() -> ReleasedDecisions.question(task)),
+                row.getString("person"),
+                row.getString("choice"),
+                Objects.toString(row.getString("choice_label"), ""),
+                row.getString("comment_text"),
+                row.getString("shown"));
+    }
+}
