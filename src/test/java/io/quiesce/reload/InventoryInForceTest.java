@@ -122,6 +122,28 @@ class InventoryInForceTest {
     }
 
     @Test
+    void eachVersionOfTheFileIsInTheAuditLogOnce() {
+        engine.save(WEB, DB);
+        Engine second = new Engine("second", text(WEB, DB));
+        second.poll.poll();
+        engine.save(OTHER_WEB, DB);
+        second.save(OTHER_WEB, DB);
+        engine.save(OTHER_WEB, DB, "  - zq: misplaced\n");
+        engine.poll.poll();
+        new Engine("restarted", text(DB)).poll.poll();
+
+        assertThat(AuditInMemory.entries(jdbc))
+                .extracting(event -> (event.kind() + " " + event.cluster()).strip())
+                .containsExactly(
+                        "inventory-changed",
+                        "inventory-changed east",
+                        "inventory-changed web",
+                        "inventory-refused",
+                        "inventory-changed");
+        assertThat(AuditInMemory.entries(jdbc).toString()).doesNotContain("zq", "misplaced");
+    }
+
+    @Test
     void nothingIsPendingIfOnlyOtherClustersChange() {
         engine.lock("web", "run");
 

@@ -275,6 +275,11 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
         start(RUNBOOK, Map.of("onlyRemaining", true)).approve().endsAt(DONE);
         assertThat(hosts.changes("reboot")).containsExactly("db-2", "db-1");
+        assertThat(run.column(
+                        """
+                        select a.node from audit_event a join child_run c on c.child_id = a.run_id
+                        where c.parent_id = ? and a.kind = 'plan-approved' and a.details like '%"standing":"true"%'"""))
+                .containsExactlyInAnyOrder("db-1", "db-2");
     }
 
     @Test
@@ -301,6 +306,8 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(control.skip(run.id(), "db-9", "olga", "unknown")).isPresent();
         assertThat(control.resume(run.id(), "olga")).as("no pause is requested").isPresent();
         assertThat(control.skip(run.id(), "db-2", "olga", "in use")).isEmpty();
+        assertThat(run.column("select node from audit_event where run_id = ? and forced and person = 'olga'"))
+                .containsExactly("db-2");
         assertThat(control.requeue(run.id(), "db-2", "olga")).isEmpty();
         assertThat(control.pause(run.id(), "olga")).isEmpty();
         assertThat(control.resume(run.id(), "olga")).isEmpty();

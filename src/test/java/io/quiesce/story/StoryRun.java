@@ -198,6 +198,8 @@ public final class StoryRun {
     public void giveBack() {
         Desk.Answer answer = new Desk(port, "admin").post("/runs/" + id() + "/give-back", Map.of("reason", "checked"));
         assertThat(answer.status()).as(answer.message()).isEqualTo(200);
+        assertThat(column("select comment_text from audit_event where run_id = ? and kind = 'lock-released'"))
+                .containsExactly("checked");
     }
 
     /** Deletes the run as Cockpit does, and expects the clean-up to release the cluster lock. */

@@ -178,6 +178,11 @@ class OldRunsIT extends WithPages implements TidyUpRuns {
 
         assertThat(tablesWith(run)).isEmpty();
         assertThat(tablesWith(phase)).isEmpty();
+        assertThat(jdbc().sql("select kind from audit_event where run_id = ? order by no")
+                        .param(run)
+                        .query(String.class)
+                        .list())
+                .containsSubsequence("decision", "run-removed");
         assertThat(tablesWith(last))
                 .as("the last run tells the state of its cluster")
                 .contains("act_hi_procinst", "command");
