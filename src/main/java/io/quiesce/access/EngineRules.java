@@ -1,22 +1,14 @@
 package io.quiesce.access;
 
 import io.quiesce.approval.ClusterRules;
-import java.lang.reflect.Proxy;
-import org.camunda.bpm.engine.impl.persistence.entity.UserEntity;
-import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
-import org.camunda.bpm.engine.impl.interceptor.Session;
-import org.camunda.bpm.engine.impl.identity.WritableIdentityProvider;
-import org.camunda.bpm.engine.impl.identity.IdentityOperationResult;
-import org.camunda.bpm.engine.impl.context.Context;
-import org.springframework.util.ReflectionUtils;
-import org.jspecify.annotations.Nullable;
-import java.lang.reflect.Method;
-import java.util.function.Supplier;
 import io.quiesce.audit.AuditLog;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.authorization.Permissions;
@@ -26,12 +18,20 @@ import org.camunda.bpm.engine.impl.cfg.CommandChecker;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.cfg.auth.DefaultAuthorizationProvider;
 import org.camunda.bpm.engine.impl.cmd.StartProcessInstanceAtActivitiesCmd;
+import org.camunda.bpm.engine.impl.context.Context;
 import org.camunda.bpm.engine.impl.identity.Authentication;
+import org.camunda.bpm.engine.impl.identity.IdentityOperationResult;
+import org.camunda.bpm.engine.impl.identity.WritableIdentityProvider;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
+import org.camunda.bpm.engine.impl.interceptor.Session;
+import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
 import org.camunda.bpm.engine.impl.persistence.entity.AuthorizationEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.UserEntity;
 import org.camunda.bpm.engine.repository.Deployment;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Rules that the engine's rights cannot express.
@@ -71,7 +71,8 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
         engine.getCommandCheckers().add((CommandChecker) Proxy.newProxyInstance(
                 CommandChecker.class.getClassLoader(), new Class<?>[] {CommandChecker.class}, checks));
         engine.getSessionFactories()
-                .computeIfPresent(WritableIdentityProvider.class, (type, providers) -> new RecordedProviders(providers));
+                .computeIfPresent(
+                        WritableIdentityProvider.class, (type, providers) -> new RecordedProviders(providers));
     }
 
     private static Optional<List<String>> callersGroups() {

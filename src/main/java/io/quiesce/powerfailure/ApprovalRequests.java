@@ -1,8 +1,7 @@
 package io.quiesce.powerfailure;
 
-import java.util.Locale;
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.database.DatabaseTrouble;
 import io.quiesce.notifications.Appeal;
@@ -10,6 +9,7 @@ import io.quiesce.plan.TimeFormat;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -42,18 +42,18 @@ public final class ApprovalRequests {
     /** Stores a request and notifies the approvers. */
     public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
-transaction.executeWithoutResult(status -> {
-long no = approvals.ask(clusters, backend, reason, until, person);
-        appeal.ask(
-                subject(no),
-                Approval.APPROVER,
-                String.join(", ", clusters),
-                "Approve a shutdown for when the power fails?",
-                "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
-                        .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),
-                "in-advance");
-record(no, person, "Asked for");
-});
+        transaction.executeWithoutResult(status -> {
+            long no = approvals.ask(clusters, backend, reason, until, person);
+            appeal.ask(
+                    subject(no),
+                    Approval.APPROVER,
+                    String.join(", ", clusters),
+                    "Approve a shutdown for when the power fails?",
+                    "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
+                            .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),
+                    "in-advance");
+            record(no, person, "Asked for");
+        });
     }
 
     /** False if the approval has changed since the person looked at it. */
@@ -94,13 +94,14 @@ record(no, person, "Asked for");
     private void record(long no, String person, String verb) {
         Approval approval = approvals.find(no).orElseThrow();
         for (String cluster : approval.clusters()) {
-            audit.record(AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " a shutdown for when the power fails")
-                    .withCluster(cluster)
-                    .withComment(approval.reason())
-                    .with("approval", no)
-                    .with("requestedBy", approval.askedBy())
-                    .with("until", approval.until())
-                    .with("backend", approval.backend()));
+            audit.record(
+                    AuditEvent.of(AuditKind.APPROVAL_IN_ADVANCE, person, verb + " a shutdown for when the power fails")
+                            .withCluster(cluster)
+                            .withComment(approval.reason())
+                            .with("approval", no)
+                            .with("requestedBy", approval.askedBy())
+                            .with("until", approval.until())
+                            .with("backend", approval.backend()));
         }
     }
 

@@ -40,7 +40,7 @@ final class PowerAlarms {
         String cluster = report.cluster();
         if (alarm.raise(hourlyKey(report, why), "", cluster, "The power fails, and the shutdown cannot begin", why)) {
             String sentence = (cluster + ": the shutdown cannot begin. " + why).strip();
-attempts.keep(Optional.empty(), cluster, report.person(), sentence, sentence);
+            attempts.keep(Optional.empty(), cluster, report.person(), sentence, sentence);
         }
     }
 

@@ -44,7 +44,8 @@ final class InventoryChanges {
 
         InventoryVersion now = file.lastGood();
         if (!now.id().equals(recorded.id())) {
-            Set<String> names = changed(recorded.inventory().entries(), now.inventory().entries());
+            Set<String> names =
+                    changed(recorded.inventory().entries(), now.inventory().entries());
             // the same text means something else once a file that it names has changed
             if (now.text().equals(recorded.text()) ? !names.isEmpty() : !isLatestInLog(now)) {
                 audit.record(accepted(now, "Accepted a changed inventory")
@@ -54,7 +55,8 @@ final class InventoryChanges {
             recorded = now;
         }
 
-        List<FaultInInventory> faults = file.refusal().map(InventoryFaults::faults).orElse(List.of());
+        List<FaultInInventory> faults =
+                file.refusal().map(InventoryFaults::faults).orElse(List.of());
         if (!faults.isEmpty() && !faults.equals(recordedFaults)) {
             audit.record(refused(faults));
         }

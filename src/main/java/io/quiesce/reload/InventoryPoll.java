@@ -3,18 +3,12 @@ package io.quiesce.reload;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.database.DatabaseTrouble;
-import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
-import io.quiesce.inventory.Site;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +81,10 @@ public final class InventoryPoll {
         loggedPending = pending;
         Inventory.Entries now = inForce.inventory().entries();
         if (!now.equals(announced)) {
-            log.info("The inventory {} is read again. Added, changed or removed: {}", file.file(), InventoryChanges.changed(announced, now));
+            log.info(
+                    "The inventory {} is read again. Added, changed or removed: {}",
+                    file.file(),
+                    InventoryChanges.changed(announced, now));
             announced = now;
             dueListeners.addAll(inForce.listeners());
         }

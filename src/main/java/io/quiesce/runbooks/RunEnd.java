@@ -1,7 +1,7 @@
 package io.quiesce.runbooks;
 
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.inventory.NodeSelector;
@@ -56,7 +56,8 @@ final class RunEnd {
             List<RunOver> listeners,
             ReadOnlyEnds readOnly,
             ChildRuns children,
-            RunTimes times, AuditLog audit) {
+            RunTimes times,
+            AuditLog audit) {
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;

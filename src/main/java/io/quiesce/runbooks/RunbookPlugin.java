@@ -107,7 +107,7 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
                         ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
                         : refusal.requestDescription();
                 String why = request + ": " + refusal.getMessage();
-attempts.getObject().keep(Optional.empty(), refusal.cluster(), Starter.TIMER, why, why);
+                attempts.getObject().keep(Optional.empty(), refusal.cluster(), Starter.TIMER, why, why);
             }
         }
     }

@@ -122,10 +122,16 @@ public final class SeriesControl {
     }
 
     /** @param turn the node, or the cluster of a site; empty if the request is about the whole series */
-    private Optional<String> record(String runId, String turn, String person, String choice, String comment, String note) {
+    private Optional<String> record(
+            String runId, String turn, String person, String choice, String comment, String note) {
         boolean ofSite = store.of(runId).filter(Series::ofSite).isPresent();
         transcript.recordSteering(
-                runId, WHERE, person, choice, comment, event -> ofSite ? event.withCluster(turn) : event.withNode(turn));
+                runId,
+                WHERE,
+                person,
+                choice,
+                comment,
+                event -> ofSite ? event.withCluster(turn) : event.withNode(turn));
         transcript.note(runId, person, person + " " + note);
         return Optional.empty();
     }

@@ -1,9 +1,5 @@
 package io.quiesce.transcript;
 
-import org.springframework.jdbc.support.GeneratedKeyHolder;
-import org.springframework.jdbc.support.KeyHolder;
-import io.quiesce.transcript.decisions.DecisionEvents;
-import java.util.function.UnaryOperator;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Json;
@@ -11,6 +7,7 @@ import io.quiesce.transcript.decisions.Answer;
 import io.quiesce.transcript.decisions.Answer.AnsweredTask;
 import io.quiesce.transcript.decisions.Decision;
 import io.quiesce.transcript.decisions.Decision.Confirmation;
+import io.quiesce.transcript.decisions.DecisionEvents;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.Question;
 import io.quiesce.transcript.decisions.ReleasedDecisions;
@@ -27,8 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.support.GeneratedKeyHolder;
+import org.springframework.jdbc.support.KeyHolder;
 import org.springframework.stereotype.Component;
 
 /** Stores the decisions of runs, and tells steps what people skipped, retried or forced. Thread-safe. */
@@ -71,7 +71,8 @@ public final class Decisions {
                 .update(no, "no");
         new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
         DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId()));
-        audit.record(addition.apply(events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
+        audit.record(addition.apply(
+                events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
     }
 
     /** Returns a run's decisions, oldest first. An answer at <i>Confirm force</i> is part of the decision it is about. */

@@ -1,7 +1,7 @@
 package io.quiesce.transcript;
 
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Starter;
 import java.time.Clock;
@@ -28,7 +28,12 @@ public final class RefusedAttempts {
     private final Clock clock;
     private final AuditLog audit;
 
-    RefusedAttempts(JdbcClient jdbc, Transcript transcript, PlatformTransactionManager transactions, Clock clock, AuditLog audit) {
+    RefusedAttempts(
+            JdbcClient jdbc,
+            Transcript transcript,
+            PlatformTransactionManager transactions,
+            Clock clock,
+            AuditLog audit) {
         this.jdbc = jdbc;
         this.transcript = transcript;
         this.atOnce = new TransactionTemplate(transactions);

@@ -1,6 +1,5 @@
 package io.quiesce.transcript;
 
-import java.util.function.UnaryOperator;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.SecretMask;
@@ -37,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.GeneratedKeyHolder;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.scenario.MovableClock;
 import io.quiesce.basics.Json;
 import io.quiesce.basics.SecretMask;
+import io.quiesce.scenario.MovableClock;
 import io.quiesce.transcript.TestRows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -148,7 +148,9 @@ class AuditLogTest {
                 .withNode("ed-1"));
 
         audit.record(AuditEvent.of(AuditKind.DECISION, "olga", "Chose").withRun("run"));
-        audit.record(AuditEvent.of(AuditKind.HOST_CHANGED, "olga", "Sent").withRun("run").withNode("ed-2"));
+        audit.record(AuditEvent.of(AuditKind.HOST_CHANGED, "olga", "Sent")
+                .withRun("run")
+                .withNode("ed-2"));
         audit.record(AuditEvent.of(AuditKind.DECISION, "olga", "Chose").withRun("other"));
 
         assertThat(entries().subList(1, 4))

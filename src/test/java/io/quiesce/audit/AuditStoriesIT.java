@@ -3,10 +3,10 @@ package io.quiesce.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quiesce.scenario.Desk;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.powerfailure.ApprovalRequests;
+import io.quiesce.scenario.Desk;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedHosts;
@@ -184,10 +184,12 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         admin.put(
                 rest + "user/nora/credentials",
                 Map.of("password", "zq-second-password", "authenticatedUserPassword", "lab"));
-        Map<String, Object> grant =
-                Map.of("type", 1, "permissions", List.of("READ"), "groupId", "night", "resourceType", 6, "resourceId", "*");
-        String authorization =
-                admin.post(rest + "authorization/create", grant).body().path("id").asText();
+        Map<String, Object> grant = Map.of(
+                "type", 1, "permissions", List.of("READ"), "groupId", "night", "resourceType", 6, "resourceId", "*");
+        String authorization = admin.post(rest + "authorization/create", grant)
+                .body()
+                .path("id")
+                .asText();
         Desk nora = new Desk(port, "nora", "zq-second-password");
         String until = LocalDate.now().plusMonths(6).toString();
         Desk.Answer token = nora.post("/api/v1/tokens", Map.of("name", "laptop", "until", until));

@@ -1,8 +1,5 @@
 package io.quiesce.reload;
 
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import java.time.Clock;
-import io.quiesce.audit.AuditInMemory;
 import static io.quiesce.reload.InventoryOnDisk.bmc;
 import static io.quiesce.reload.InventoryOnDisk.cluster;
 import static io.quiesce.reload.InventoryOnDisk.site;
@@ -11,6 +8,7 @@ import static io.quiesce.reload.InventoryOnDisk.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Stacks;
+import io.quiesce.audit.AuditInMemory;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.yaml.WatchedInventory;
 import io.quiesce.lease.Lease;
@@ -19,6 +17,7 @@ import io.quiesce.transcript.TestRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 class InventoryInForceTest {
 
@@ -58,7 +58,8 @@ class InventoryInForceTest {
             file = write(folder.resolve(name + ".yml"), text);
             WatchedInventory watched = new WatchedInventory(file, Stacks.KNOWN);
             inForce = new InventoryInForce(watched, new RunInventories(jdbc));
-            poll = new InventoryPoll(watched, inForce, AuditInMemory.log(jdbc, new DataSourceTransactionManager(), Clock.systemUTC()));
+            poll = new InventoryPoll(
+                    watched, inForce, AuditInMemory.log(jdbc, new DataSourceTransactionManager(), Clock.systemUTC()));
         }
 
         void save(String... parts) {

@@ -1,13 +1,12 @@
 package io.quiesce.runs;
 
-import org.springframework.jdbc.core.simple.JdbcClient;
-import io.quiesce.audit.AuditEntry;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditInMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.InEngine;
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.audit.AuditInMemory;
+import io.quiesce.audit.AuditKind;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** An administrator tries each way in which the engine deletes history, on a finished run with one phase. */
 @InEngine

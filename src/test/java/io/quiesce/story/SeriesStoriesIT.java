@@ -275,8 +275,9 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
         start(RUNBOOK, Map.of("onlyRemaining", true)).approve().endsAt(DONE);
         assertThat(hosts.changes("reboot")).containsExactly("db-2", "db-1");
-        assertThat(run.column(
-                        """
+        assertThat(
+                        run.column(
+                                """
                         select a.node from audit_event a join child_run c on c.child_id = a.run_id
                         where c.parent_id = ? and a.kind = 'plan-approved' and a.details like '%"standing":"true"%'"""))
                 .containsExactlyInAnyOrder("db-1", "db-2");

@@ -2,7 +2,6 @@ package io.quiesce.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.audit.AuditEntry;
 import io.quiesce.audit.AuditInMemory;
 import io.quiesce.command.Command;
@@ -11,6 +10,7 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Output;
+import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
 import java.time.Clock;
 import java.time.Duration;

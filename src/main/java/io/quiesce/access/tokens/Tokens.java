@@ -1,14 +1,13 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditEvent;
-import org.springframework.transaction.support.TransactionOperations;
-import io.quiesce.audit.AuditLog;
 import io.quiesce.access.tokens.TokenRows.Row;
 import io.quiesce.api.IssuedToken;
 import io.quiesce.api.TokenEntry;
 import io.quiesce.api.TokenEntry.State;
 import io.quiesce.api.TokenRequest;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Sha256;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -24,10 +23,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** Issues, checks and revokes tokens. Thread-safe. */
 @Component("apiTokens")
@@ -134,7 +132,8 @@ public final class Tokens {
     }
 
     private static AuditEvent event(AuditKind kind, Caller caller, String verb, Row token) {
-        return AuditEvent.of(kind, caller.login(), "%s the token '%s' of %s".formatted(verb, token.name(), token.owner()))
+        return AuditEvent.of(
+                        kind, caller.login(), "%s the token '%s' of %s".formatted(verb, token.name(), token.owner()))
                 .with("token", token.id())
                 .with("user", token.owner());
     }

@@ -1,7 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -44,10 +44,12 @@ public final class DeletedHistory {
                     .param(instanceId)
                     .query(DeletedHistory::read)
                     .optional()
-                    .ifPresent(run -> audit.record(
-                            AuditEvent.of(AuditKind.HISTORY_DELETED, person, "Deleted the history of a run of " + run.processKey())
-                                    .withRun(run.runId())
-                                    .with("startedBy", run.startedBy())));
+                    .ifPresent(run -> audit.record(AuditEvent.of(
+                                    AuditKind.HISTORY_DELETED,
+                                    person,
+                                    "Deleted the history of a run of " + run.processKey())
+                            .withRun(run.runId())
+                            .with("startedBy", run.startedBy())));
         }
     }
 

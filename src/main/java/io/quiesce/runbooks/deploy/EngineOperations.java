@@ -56,7 +56,8 @@ final class EngineOperations {
                         .findFirst());
         String what = runbook.map(its -> "%s, version %d".formatted(its.getKey(), its.getVersion()))
                 .orElse("'%s'".formatted(name));
-        return AuditEvent.of(AuditKind.DEPLOYED, Objects.requireNonNullElse(person, Starter.QUIESCE), "Deployed " + what)
+        return AuditEvent.of(
+                        AuditKind.DEPLOYED, Objects.requireNonNullElse(person, Starter.QUIESCE), "Deployed " + what)
                 .withRunbook(runbook.map(ProcessDefinition::getKey).orElse(""))
                 .with("deployment", deployment.getId())
                 .with("name", name)
@@ -75,7 +76,9 @@ final class EngineOperations {
      */
     static Optional<AuditEvent> of(List<UserOperationLogEntry> entries, UnaryOperator<String> deploymentName) {
         UserOperationLogEntry first = entries.get(0);
-        if (OTHER_ENTITIES.contains(text(first.getEntityType())) || OTHER_OPERATIONS.contains(what(first))) {
+        if (OTHER_ENTITIES.contains(text(first.getEntityType()))
+                || OTHER_OPERATIONS.contains(what(first))
+                || takesFreeTask(first)) {
             return Optional.empty();
         }
         AuditEvent event = event(entries, deploymentName)
@@ -85,11 +88,19 @@ final class EngineOperations {
         for (UserOperationLogEntry entry : entries) {
             String property = text(entry.getProperty());
             if (PLAIN_PROPERTIES.contains(property)) {
-                String before = Objects.equals(entry.getOrgValue(), entry.getNewValue()) ? "" : text(entry.getOrgValue());
+                String before =
+                        Objects.equals(entry.getOrgValue(), entry.getNewValue()) ? "" : text(entry.getOrgValue());
                 event = event.with(property, text(entry.getNewValue())).with(property + "Before", before);
             }
         }
         return Optional.of(event);
+    }
+
+    /** Each answer does this first. */
+    private static boolean takesFreeTask(UserOperationLogEntry entry) {
+        return what(entry).equals("Task Assign")
+                && entry.getOrgValue() == null
+                && text(entry.getUserId()).equals(entry.getNewValue());
     }
 
     private static AuditEvent event(List<UserOperationLogEntry> entries, UnaryOperator<String> deploymentName) {

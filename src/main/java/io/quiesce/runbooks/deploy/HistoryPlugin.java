@@ -1,9 +1,5 @@
 package io.quiesce.runbooks.deploy;
 
-import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
-import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
-import org.camunda.bpm.engine.impl.history.handler.HistoryEventHandler;
-import org.camunda.bpm.engine.history.UserOperationLogEntry;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.runbooks.refusals.RequestRefused;
 import jakarta.ws.rs.core.Response.Status;
@@ -11,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.camunda.bpm.engine.history.UserOperationLogEntry;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.cmd.DeleteHistoricProcessInstancesCmd;
@@ -22,10 +19,13 @@ import org.camunda.bpm.engine.impl.cmd.HistoryCleanupCmd;
 import org.camunda.bpm.engine.impl.cmd.batch.DeleteHistoricProcessInstancesBatchCmd;
 import org.camunda.bpm.engine.impl.cmd.batch.removaltime.SetRemovalTimeToHistoricProcessInstancesCmd;
 import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
+import org.camunda.bpm.engine.impl.history.handler.HistoryEventHandler;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
 import org.camunda.bpm.engine.impl.interceptor.Session;
 import org.camunda.bpm.engine.impl.interceptor.SessionFactory;
+import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.HistoricProcessInstanceManager;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -122,12 +122,14 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
                     .map(UserOperationLogEntry.class::cast)
                     .toList();
             if (!operation.isEmpty()) {
-                EngineOperations.of(operation, this::deploymentName).ifPresent(event -> audit.getObject().record(event));
+                EngineOperations.of(operation, this::deploymentName)
+                        .ifPresent(event -> audit.getObject().record(event));
             }
         }
 
         private String deploymentName(String id) {
-            DeploymentEntity found = Context.getCommandContext().getDeploymentManager().findDeploymentById(id);
+            DeploymentEntity found =
+                    Context.getCommandContext().getDeploymentManager().findDeploymentById(id);
             return found == null || found.getName() == null ? id : found.getName();
         }
     }

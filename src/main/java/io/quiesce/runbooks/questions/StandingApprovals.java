@@ -130,14 +130,16 @@ public final class StandingApprovals {
                 token.getActivityInstanceId(),
                 token.getCurrentActivityId(),
                 Question.APPROVE_PLAN);
-        decisions.record(new Answer(
-                task,
-                grant.person(),
-                APPROVE,
-                grant.comment(),
-                shown.toString(),
-                DecisionScope.NONE,
-                Optional.empty()), event -> event.with("standing", true));
+        decisions.record(
+                new Answer(
+                        task,
+                        grant.person(),
+                        APPROVE,
+                        grant.comment(),
+                        shown.toString(),
+                        DecisionScope.NONE,
+                        Optional.empty()),
+                event -> event.with("standing", true));
         token.setVariable("decision", APPROVE);
         token.setVariable("comment", grant.comment());
     }

@@ -46,7 +46,8 @@ public final class RefusalInterceptor extends CommandInterceptor {
     private void keep(RefusedRequest attempt, String person, RuntimeException problem) {
         try {
             Optional<Refusal> refusal = Refusal.among(problem);
-            String brief = refusal.map(Refusal::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
+            String brief =
+                    refusal.map(Refusal::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
             attempts.get().keep(run(attempt), refusal.map(Refusal::cluster).orElse(""), person, attempt.why(), brief);
         } catch (RuntimeException unwritten) {
             problem.addSuppressed(unwritten);

@@ -1,7 +1,7 @@
 package io.quiesce.runs.control;
 
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.lease.Leases;

@@ -1,11 +1,11 @@
 package io.quiesce.runs.control;
 
-import io.quiesce.lease.ReadOnlyRun;
-import io.quiesce.basics.Starter;
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
+import io.quiesce.basics.Starter;
 import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.runs.search.LastRuns;
 import io.quiesce.seal.Seals;
@@ -123,7 +123,8 @@ final class OldRuns {
             PlatformTransactionManager transactions,
             Clock clock,
             Seals seals,
-            ReadOnlyRuns readOnly, AuditLog audit) {
+            ReadOnlyRuns readOnly,
+            AuditLog audit) {
         this.settings = settings;
         this.needed = needed;
         this.lastRuns = lastRuns;
@@ -250,7 +251,9 @@ final class OldRuns {
         delete("command_output", OF_COMMANDS, run);
         delete("unread_command", OF_COMMANDS, run);
         boolean routine = readOnly.of(run).filter(ReadOnlyRun::routine).isPresent();
-        int rows = EVIDENCE.stream().mapToInt(table -> delete(table, "root_id = ?", run)).sum();
+        int rows = EVIDENCE.stream()
+                .mapToInt(table -> delete(table, "root_id = ?", run))
+                .sum();
         // another engine may just have removed it
         if (!routine && rows + instances.size() > 0) {
             audit.record(AuditEvent.of(AuditKind.RUN_REMOVED, Starter.QUIESCE, "Removed the record of an old run")
@@ -275,6 +278,8 @@ final class OldRuns {
     }
 
     private int delete(String table, String condition, Object value) {
-        return jdbc.sql("delete from " + table + " where " + condition).param(value).update();
+        return jdbc.sql("delete from " + table + " where " + condition)
+                .param(value)
+                .update();
     }
 }

@@ -1,7 +1,7 @@
 package io.quiesce.runs.control;
 
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.runs.history.ActivityQueries;
@@ -43,7 +43,8 @@ public final class StuckRun {
             ActivityQueries activityQueries,
             Work work,
             Transcript transcript,
-            ClusterPrivileges privileges, AuditLog audit) {
+            ClusterPrivileges privileges,
+            AuditLog audit) {
         this.management = management;
         this.identity = identity;
         this.runs = runs;
@@ -65,7 +66,8 @@ public final class StuckRun {
                         : RunRefused.notNow(RunSentences.NOTHING_STUCK);
             }
             transcript.note(runId, "%s had what was stuck tried again.".formatted(visitor.person()));
-            audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried what was stuck").withRun(runId));
+            audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried what was stuck")
+                    .withRun(runId));
             if (!jobs.isEmpty()) {
                 // only one attempt, so that the person sees the result at once
                 management.setJobRetries(jobs, 1);

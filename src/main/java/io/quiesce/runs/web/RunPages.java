@@ -4,7 +4,6 @@ import io.quiesce.approval.Hold;
 import io.quiesce.approval.Holds;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;

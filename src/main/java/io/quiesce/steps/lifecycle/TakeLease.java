@@ -1,8 +1,7 @@
 package io.quiesce.steps.lifecycle;
 
-import java.util.Objects;
-import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.Described;
@@ -27,6 +26,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.camunda.bpm.engine.IdentityService;
@@ -156,7 +156,8 @@ final class TakeLease implements JavaDelegate {
             Inventory inventory,
             InventoryInForce inForce,
             SecondPersonGuard secondPerson,
-            StartRights rights, AuditLog audit) {
+            StartRights rights,
+            AuditLog audit) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -221,10 +222,12 @@ final class TakeLease implements JavaDelegate {
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
         Optional<ChildRun> child = children.claim(lease, runbook.getId());
         rights.require(Respondent.current(execution.getProcessEngineServices()), runbook, lease, readOnly, child);
-        boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind)).isPresent();
+        boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind))
+                .isPresent();
         readOnly.ifPresentOrElse(kind -> readOnlyRuns.begin(lease, kind, routine), () -> lock(lease, runbook, child));
         if (!routine) {
-            audit.record(started(lease, runbook, start).with("parent", child.map(ChildRun::parentId).orElse("")));
+            audit.record(started(lease, runbook, start)
+                    .with("parent", child.map(ChildRun::parentId).orElse("")));
         }
         transcript.indexStart(runId, start.nodes(), start.reason());
         execution.setProcessBusinessKey(start.businessKey());

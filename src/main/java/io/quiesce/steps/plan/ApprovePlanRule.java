@@ -72,7 +72,7 @@ final class ApprovePlanRule implements DecisionRule {
             throw new DecisionRefused(
                     "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
                             .formatted(Finding.sentences(blocking, NAMED)),
-"The plan cannot be approved while something blocks it.");
+                    "The plan cannot be approved while something blocks it.");
         }
         plans.approve(runId, person);
         machines.approve(runId);

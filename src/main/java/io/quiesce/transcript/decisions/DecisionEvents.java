@@ -108,7 +108,9 @@ public final class DecisionEvents {
         List<String> accepted = new ArrayList<>();
         for (JsonNode finding : plan.path("findings")) {
             if (finding.path("severity").asText().equals("needs consent")) {
-                accepted.add((finding.path("code").asText("") + " " + finding.path("subject").asText("")).strip());
+                accepted.add((finding.path("code").asText("") + " "
+                                + finding.path("subject").asText(""))
+                        .strip());
             }
         }
         String warnings = accepted.size() == 1 ? "a warning" : accepted.size() + " warnings";
@@ -148,7 +150,15 @@ public final class DecisionEvents {
         String person = force.path("askedBy").asText("");
         String choice = force.path("choice").asText("");
         return new Row(
-                second.at(), "", "", Question.CUSTOM, person, choice, "", force.path("comment").asText(""), "{}");
+                second.at(),
+                "",
+                "",
+                Question.CUSTOM,
+                person,
+                choice,
+                "",
+                force.path("comment").asText(""),
+                "{}");
     }
 
     private static String choice(Row row, DecisionScope scope) {
@@ -164,7 +174,9 @@ public final class DecisionEvents {
         return event.withNode(onlyNode(scope.objects()))
                 .with("task", row.task())
                 .with("step", scope.step())
-                .with("objectCount", scope.objects().isEmpty() ? "" : scope.objects().size())
+                .with(
+                        "objectCount",
+                        scope.objects().isEmpty() ? "" : scope.objects().size())
                 .with("objects", String.join(", ", new TreeSet<>(scope.objects())));
     }
 

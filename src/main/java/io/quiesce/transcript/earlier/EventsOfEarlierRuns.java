@@ -60,7 +60,10 @@ final class EventsOfEarlierRuns implements JavaMigration {
         return jdbc.sql("select * from lease where site_run is null order by taken_at")
                 .query((row, index) -> new DatedEvent(
                         row.getObject("taken_at", OffsetDateTime.class).toInstant(),
-                        AuditEvent.of(AuditKind.RUN_STARTED, row.getString("person"), "Started " + row.getString("runbook"))
+                        AuditEvent.of(
+                                        AuditKind.RUN_STARTED,
+                                        row.getString("person"),
+                                        "Started " + row.getString("runbook"))
                                 .withRun(row.getString("root_id"))
                                 .withRunbook(row.getString("runbook"))
                                 .withCluster(row.getString("cluster"))
@@ -76,11 +79,7 @@ final class EventsOfEarlierRuns implements JavaMigration {
                 .or(() -> first(jdbc, "select runbook from path where root_id = ? and instance_id = root_id", runId))
                 .orElse("");
         DecisionEvents events = new DecisionEvents(jdbc, runId, Decisions.stored(jdbc, runId));
-        jdbc.sql("select no from decision where root_id = ? order by no")
-                .param(runId)
-                .query(Long.class)
-                .list()
-                .stream()
+        jdbc.sql("select no from decision where root_id = ? order by no").param(runId).query(Long.class).list().stream()
                 .map(events::of)
                 .forEach(each -> log.insertImported(
                         each.at(), each.event().withCluster(cluster).withRunbook(runbook)));

@@ -1,8 +1,5 @@
 package io.quiesce.access.tokens;
 
-import org.springframework.transaction.support.TransactionOperations;
-import javax.sql.DataSource;
-import io.quiesce.audit.AuditInMemory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +9,7 @@ import io.quiesce.api.IssuedToken;
 import io.quiesce.api.TokenEntry;
 import io.quiesce.api.TokenEntry.State;
 import io.quiesce.api.TokenRequest;
+import io.quiesce.audit.AuditInMemory;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.basics.Sha256;
 import io.quiesce.transcript.TestRows;
@@ -24,6 +22,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
@@ -37,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** When a token is issued and when it ends, with the logins of a real engine. */
 @Tag("matrix")
@@ -91,8 +91,8 @@ class TokensIT {
                 new Owners(identities),
                 Clock.fixed(now, ZoneOffset.UTC),
                 ZoneId.of("Europe/Berlin"),
-AuditInMemory.log(database, Clock.fixed(now, ZoneOffset.UTC)),
-TransactionOperations.withoutTransaction());
+                AuditInMemory.log(database, Clock.fixed(now, ZoneOffset.UTC)),
+                TransactionOperations.withoutTransaction());
     }
 
     private IssuedToken issue(Caller caller, String name, String owner) {

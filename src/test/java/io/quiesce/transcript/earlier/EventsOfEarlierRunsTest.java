@@ -64,7 +64,8 @@ class EventsOfEarlierRunsTest {
 
     @Test
     void releasedAndTypedDecisionsAreImportedOnce() {
-        jdbc.sql("insert into plan (root_id, cluster, hash, body, made_at) values ('run', 'ovs', '', '', current_timestamp)")
+        jdbc.sql(
+                        "insert into plan (root_id, cluster, hash, body, made_at) values ('run', 'ovs', '', '', current_timestamp)")
                 .update();
         String plan = "{'planView':{'findings':[{'severity':'needs consent','subject':'n2','text':'host says'}]}}";
         answered("Task_ApprovePlan", "arno", "approve", "fine", plan);
