@@ -1,15 +1,11 @@
 package io.quiesce.access.ldap;
 
+import io.quiesce.access.directory.SecretSetting;
 import io.quiesce.access.directory.WrongSsoSetting;
 import io.quiesce.basics.Durations;
 import io.quiesce.inventory.SecretSource;
-import io.quiesce.inventory.SecretSource.SecretCommand;
-import io.quiesce.inventory.SecretSource.SecretFile;
-import io.quiesce.inventory.SecretSource.SecretVariable;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -55,15 +51,7 @@ record LdapSettings(
                     caFile,
                     "none, since quiesce.ldap.start-tls is false");
             require(!bindDn.isBlank(), "bind-dn", bindDn, "the account with which Quiesce searches");
-            if (Stream.of(bindPasswordFile, bindPasswordEnv, bindPasswordCommand)
-                            .filter(source -> !source.isEmpty())
-                            .count()
-                    != 1) {
-                throw new WrongSsoSetting(
-                        "quiesce.ldap.bind-dn",
-                        bindDn,
-                        "with it exactly one of bind-password-file, bind-password-env and bind-password-command");
-            }
+            SecretSetting.of("quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
             distinguishedName("quiesce.ldap.user-base", userBase);
             require(isFilter(userFilter), "user-filter", userFilter, "a filter in parentheses, without {0}");
             String filled = groupFilter.replaceAll("\\{[01]}", "x");
@@ -102,12 +90,7 @@ record LdapSettings(
     }
 
     SecretSource bindPassword() {
-        if (!bindPasswordFile.isEmpty()) {
-            return new SecretFile(Path.of(bindPasswordFile));
-        }
-        return bindPasswordEnv.isEmpty()
-                ? new SecretCommand(bindPasswordCommand, Path.of("").toAbsolutePath())
-                : new SecretVariable(bindPasswordEnv);
+        return SecretSetting.of("quiesce.ldap.bind-password", bindPasswordFile, bindPasswordEnv, bindPasswordCommand);
     }
 
     private static boolean isFilter(String filter) {

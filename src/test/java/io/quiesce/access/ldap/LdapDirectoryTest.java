@@ -245,7 +245,7 @@ class LdapDirectoryTest {
                     ldap.ca-file           # pom.xml                 # ldap.ca-file is 'pom.xml'
                     ldap.ca-file           # missing.pem             # ldap.ca-file is 'missing.pem'
                     ldap.bind-dn           # ''                      # ldap.bind-dn is not set
-                    ldap.bind-password-env # BIND                    # ldap.bind-dn is
+                    ldap.bind-password-env # BIND                    # ldap.bind-password-file is
                     ldap.user-base         # people                  # ldap.user-base is 'people'
                     ldap.user-filter       # (uid={0})               # ldap.user-filter is
                     ldap.user-filter       # (a=b)(c=d)              # ldap.user-filter is
