@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
  * answer alone lets changes pass.
  */
 @Component
-public final class SecondApprover {
+final class SecondApprover {
 
     private final ClusterRules rules;
     private final Leases leases;
@@ -35,7 +35,7 @@ public final class SecondApprover {
     }
 
     /** Returns a sentence on who cannot approve the run's plan; an empty one if the rule excludes no person. */
-    public String sentence(String runId) {
+    String sentence(String runId) {
         return starter(runId).map(RunStarter::sentence).orElse("");
     }
 

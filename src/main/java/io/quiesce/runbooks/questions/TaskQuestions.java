@@ -80,6 +80,18 @@ public final class TaskQuestions {
         });
     }
 
+    /** Returns a sentence on who cannot approve at this task; an empty one if it is no approval, or excludes nobody. */
+    public String whoCannotApprove(String taskId) {
+        var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
+        return configuration.getCommandExecutorTxRequired().execute(context -> Optional.ofNullable(
+                        context.getTaskManager().findTaskById(taskId))
+                .filter(task -> AskedQuestion.choices(task)
+                        .filter(choices -> choices.allowed().contains(DrawnQuestion.APPROVE))
+                        .isPresent())
+                .map(task -> secondApprover.sentence(TaskRun.of(task)))
+                .orElse(""));
+    }
+
     /** Returns the label of a choice as this person saw it; empty if the form has none. Call it inside the engine. */
     String label(TaskEntity task, String choice, Respondent person) {
         if (AskedQuestion.of(task) == Question.CONFIRM_FORCE && isOwnRequest(task, person)) {

@@ -43,21 +43,28 @@ public record ReleaseState(List<String> editors, List<String> editorsInPerson, L
         return people().findAny().isPresent() ? 1 : 2;
     }
 
+    /** Returns why a login in these groups may release nothing; empty if it may. */
+    public static Optional<String> refusalByRole(Collection<String> groups) {
+        if (ServiceAccounts.isOne(groups)) {
+            return Optional.of(ServiceAccounts.NO_PERSON);
+        }
+        return groups.contains(APPROVER)
+                ? Optional.empty()
+                : Optional.of("A release needs somebody of the group '%s'.".formatted(APPROVER));
+    }
+
     /** Returns why this person may not release it; empty if the person may. */
     public Optional<String> refusal(String person, Collection<String> groups, SamePerson same) {
         if (missing() == 0) {
             return Optional.of("This content is released already.");
         }
-        if (ServiceAccounts.isOne(groups)) {
-            return Optional.of(ServiceAccounts.NO_PERSON);
+        if (refusalByRole(groups).isPresent()) {
+            return refusalByRole(groups);
         }
         Optional<String> editor =
                 editors.stream().filter(login -> same.isSame(login, person)).findFirst();
         if (editor.isPresent()) {
             return editor.map("A release needs another person than %s, who deployed this content."::formatted);
-        }
-        if (!groups.contains(APPROVER)) {
-            return Optional.of("A release needs somebody of the group '%s'.".formatted(APPROVER));
         }
         return other(person, same).isPresent()
                 ? Optional.empty()

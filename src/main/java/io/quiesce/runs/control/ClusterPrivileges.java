@@ -1,9 +1,12 @@
 package io.quiesce.runs.control;
 
+import io.quiesce.approval.ApprovalRules;
 import io.quiesce.approval.ClusterRules;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.questions.TaskQuestions;
+import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.Privilege;
@@ -24,11 +27,13 @@ public final class ClusterPrivileges {
     private final ClusterRules rules;
     private final Leases leases;
     private final RunList runs;
+    private final TaskQuestions questions;
 
-    ClusterPrivileges(ClusterRules rules, Leases leases, RunList runs) {
+    ClusterPrivileges(ClusterRules rules, Leases leases, RunList runs, TaskQuestions questions) {
         this.rules = rules;
         this.leases = leases;
         this.runs = runs;
+        this.questions = questions;
     }
 
     public boolean allow(Visitor visitor, Privilege privilege, String cluster) {
@@ -94,8 +99,9 @@ public final class ClusterPrivileges {
         return clusters.stream().allMatch(cluster -> allow(visitor, Privilege.WITHDRAW, cluster));
     }
 
-    /** @param candidates the groups that the diagram names for the task */
-    public String whoMayAnswer(String cluster, List<String> candidates) {
-        return rules.of(cluster).whoMayAnswer(candidates);
+    public String whoMayAnswer(String cluster, OpenTask task) {
+        ApprovalRules its = rules.of(cluster);
+        String exception = its.secondPerson() ? questions.whoCannotApprove(task.id()) : "";
+        return (its.whoMayAnswer(task.groups()) + " " + exception).strip();
     }
 }

@@ -87,7 +87,7 @@ public final class RunQuestions {
                             question,
                             plans.of(task.id()).orElse(null),
                             privileges.mayStart(visitor, cluster),
-                            privileges.whoMayAnswer(cluster, task.groups()))));
+                            privileges.whoMayAnswer(cluster, task))));
         }
         return open;
     }

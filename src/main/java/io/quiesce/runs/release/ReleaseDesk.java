@@ -46,6 +46,9 @@ public final class ReleaseDesk {
 
     /** @throws RunRefused if this person may not release it */
     public void release(String digest, String comment, Visitor visitor) {
+        ReleaseState.refusalByRole(visitor.groups()).ifPresent(why -> {
+            throw RunRefused.notAllowed(why);
+        });
         // PostgreSQL cannot store a zero byte in text
         String text = comment.replace("\0", "").strip();
         if (text.length() > RunAbort.MAX_REASON) {
