@@ -17,7 +17,7 @@ function loginPage() {
 
 const logIn = () => location.replace(loginPage());
 
-// Camunda shows its form when the session ends, and also to a person who may not use the application.
+// Camunda shows its form when the session ends, and when the bar cannot be loaded.
 // The form knows no single sign-on, so it gets a link to our page for whoever stays there.
 function leaveCamundasForm() {
   let form = null;

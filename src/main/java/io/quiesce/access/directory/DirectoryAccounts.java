@@ -1,6 +1,9 @@
 package io.quiesce.access.directory;
 
 import io.quiesce.access.directory.NotAdmitted.Reason;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.audit.AuditLog;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -20,6 +23,7 @@ public final class DirectoryAccounts {
     private final EngineUsers users;
     private final SsoSettings settings;
     private final TransactionTemplate transactions;
+    private final AuditLog audit;
     private final Clock clock;
 
     DirectoryAccounts(
@@ -27,11 +31,13 @@ public final class DirectoryAccounts {
             EngineUsers users,
             SsoSettings settings,
             PlatformTransactionManager transactions,
+            AuditLog audit,
             Clock clock) {
         this.rows = rows;
         this.users = users;
         this.settings = settings;
         this.transactions = new TransactionTemplate(transactions);
+        this.audit = audit;
         this.clock = clock;
     }
 
@@ -66,7 +72,10 @@ public final class DirectoryAccounts {
 
     /** The source no longer confirms the person, and does not say why. The account lapses now, and keeps its groups. */
     public void suspend(String source, String subject) {
-        rows.suspend(source, subject);
+        transactions.executeWithoutResult(tx -> rows.find(source, subject).ifPresent(known -> {
+            rows.suspend(source, subject);
+            audit.record(AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, known.user(), "Is no longer confirmed by " + source));
+        }));
     }
 
     /** Returns the subjects of everybody who has logged in through this source. */

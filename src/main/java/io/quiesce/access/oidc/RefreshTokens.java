@@ -46,14 +46,16 @@ final class RefreshTokens {
 
     void put(Row row, Instant due) {
         Object[] values = {row.encrypted(), time(due), issuer, row.subject()};
+        String update = "update oidc_refresh_token set encrypted = ?, due_at = ? where issuer = ? and subject = ?";
+        if (jdbc.sql(update).params(values).update() == 1) {
+            return;
+        }
         try {
             jdbc.sql("insert into oidc_refresh_token (encrypted, due_at, issuer, subject) values (?, ?, ?, ?)")
                     .params(values)
                     .update();
-        } catch (DuplicateKeyException earlierLogin) {
-            jdbc.sql("update oidc_refresh_token set encrypted = ?, due_at = ? where issuer = ? and subject = ?")
-                    .params(values)
-                    .update();
+        } catch (DuplicateKeyException parallelLogin) {
+            jdbc.sql(update).params(values).update();
         }
     }
 

@@ -1,0 +1,270 @@
+package io.quiesce.access;
+
+import static io.quiesce.access.WithDecideRunbook.assertStatus;
+import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
+import static io.quiesce.access.oidc.MockProvider.parameter;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quiesce.Quiesce;
+import io.quiesce.access.oidc.MockProvider;
+import io.quiesce.api.IssuedToken;
+import io.quiesce.api.Routes;
+import io.quiesce.api.TokenRequest;
+import io.quiesce.audit.AuditEntry;
+import io.quiesce.audit.AuditInMemory;
+import io.quiesce.audit.AuditKind;
+import io.quiesce.basics.Json;
+import io.quiesce.runbooks.TestDiagrams;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.core.ConditionFactory;
+import org.camunda.bpm.engine.IdentityService;
+import org.camunda.bpm.engine.identity.Group;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** Logins, sessions and tokens by OpenID Connect. The test stands in for a proxy with another address and a prefix. */
+@Tag("matrix")
+@Tag("ci")
+@SpringBootTest(
+        classes = Quiesce.class,
+        webEnvironment = WebEnvironment.RANDOM_PORT,
+        properties = {
+            "spring.datasource.url=jdbc:h2:mem:oidc",
+            "server.address=127.0.0.1",
+            "server.servlet.context-path=/q",
+            "quiesce.address=https://localhost/q/",
+            "quiesce.inventory=src/test/resources/engine/inventory.yml",
+            "quiesce.lab=true",
+            "quiesce.oidc.client-id=" + MockProvider.CLIENT,
+            "quiesce.oidc.client-secret-command=echo " + MockProvider.SECRET,
+            "quiesce.sso.groups.operator.oidc=ops",
+            "quiesce.sso.groups.auditor.oidc=audit",
+            "quiesce.sso.confirm-every=1s",
+            "quiesce.sso.lapse-after=6s",
+            "camunda.bpm.job-execution.enabled=false"
+        })
+@Import(TestDiagrams.class)
+@DirtiesContext
+@TestMethodOrder(OrderAnnotation.class)
+class OidcLoginIT {
+
+    private static final String RUNS = "/q" + Routes.RUNS;
+    private static final String[] OUR_PAGE = {"X-Requested-With", "quiesce"};
+
+    private static MockProvider provider;
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    IdentityService identities;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @BeforeAll
+    static void theProviderIsDownAtTheStart() {
+        provider = new MockProvider();
+        provider.answers(DISCOVERY, 503, "{}");
+    }
+
+    @DynamicPropertySource
+    static void issuer(DynamicPropertyRegistry settings) {
+        settings.add("quiesce.oidc.issuer", provider::issuer);
+    }
+
+    @AfterAll
+    static void stop() {
+        provider.close();
+    }
+
+    @Test
+    @Order(1)
+    void aLocalLoginWorksWhileTheProviderIsDown() {
+        Browser browser = Browser.anonymous(port);
+
+        HttpResponse<String> page = browser.get("/q/login/oidc?to=/runs");
+
+        assertStatus(503, page);
+        assertThat(page.body()).contains("name=\"password\"", "href=\"/q/login/oidc?to=/runs\"");
+        assertStatus(302, browser.form("/q/login", Map.of("user", "operator", "password", "lab")));
+        assertStatus(200, browser.get(RUNS));
+        assertThat(location(browser.post("/q/logout", "", OUR_PAGE))).isEqualTo("/q/login");
+    }
+
+    @Test
+    void oneLoginAndOneLogoutServeOurPagesAndCamundas() throws Exception {
+        provider.knows("Jane", "ops", "administrator");
+        Browser browser = Browser.anonymous(port);
+        String callback = atProvider(browser, "/runs");
+        String before = browser.cookie("JSESSIONID");
+
+        assertThat(location(browser.get(callback))).isEqualTo("/q/runs");
+
+        assertThat(browser.cookie("JSESSIONID")).isNotEqualTo(before);
+        assertThat(groupsOf("jane")).containsExactly("operator");
+        assertStatus(200, browser.get(RUNS));
+        assertThat(browser.get("/q/camunda/api/admin/auth/user/default").body()).contains("\"jane\"", "tasklist");
+
+        HttpResponse<String> logout = browser.post("/q/logout", "", OUR_PAGE);
+
+        String next = logout.headers().firstValue("Refresh").orElseThrow().replace("0; url=", "");
+        assertThat(next).startsWith(provider.issuer() + "/endsession?id_token_hint=ey");
+        assertThat(parameter(next, "post_logout_redirect_uri")).isEqualTo("https://localhost/q/login");
+        assertStatus(401, browser.get(RUNS));
+        assertStatus(404, browser.get("/q/camunda/api/admin/auth/user/default"));
+        assertThat(events(AuditKind.LOGIN, "jane")).singleElement().asString().contains("oidc");
+        assertThat(events(AuditKind.LOGOUT, "jane")).hasSize(1);
+    }
+
+    @Test
+    void aCallbackWorksOnceAndOnlyInTheBrowserThatBeganTheLogin() throws Exception {
+        provider.knows("karl", "ops");
+        Browser karl = Browser.anonymous(port);
+        Browser other = Browser.anonymous(port);
+        String callback = atProvider(karl, "//elsewhere.invalid/");
+
+        assertStatus(400, other.get(callback));
+        atProvider(other, "/");
+        assertStatus(400, other.get(callback));
+        assertStatus(401, other.get(RUNS));
+        assertThat(location(karl.get(callback))).isEqualTo("/q/");
+        assertStatus(400, karl.get(callback));
+        assertThat(events(AuditKind.LOGIN_FAILED, "unknown-state")).isNotEmpty();
+    }
+
+    @Test
+    void refusedLoginsOpenNoSessionAndAreRecorded() throws Exception {
+        Browser browser = Browser.anonymous(port);
+
+        provider.knows("Admin", "ops");
+        assertStatus(403, browser.get(atProvider(browser, "/")));
+        provider.knows("guest", "visitors");
+        assertStatus(403, browser.get(atProvider(browser, "/")));
+        assertStatus(401, browser.get(atProvider(browser, "/").replace("code=", "error=")));
+        assertStatus(502, browser.get(atProvider(browser, "/").replace("code=", "nothing=")));
+
+        assertStatus(401, browser.get(RUNS));
+        for (String reason : List.of("local-account", "no-group", "denied-by-provider", "invalid-response")) {
+            assertThat(events(AuditKind.LOGIN_FAILED, reason)).as(reason).hasSize(1);
+        }
+    }
+
+    @Test
+    void sessionsAndTokensFollowTheGroupsAndEndWithTheLastOne() throws Exception {
+        provider.knows("lena", "ops");
+        Browser session = logIn();
+        Browser token = tokenOf(session);
+        provider.requests.clear();
+
+        provider.knows("lena", "audit");
+        soon().until(() -> groupsOf("lena").equals(List.of("auditor")));
+        assertStatus(200, token.get(RUNS));
+        provider.knows("lena");
+
+        soon().untilAsserted(() -> assertStatus(401, session.get(RUNS)));
+        assertStatus(401, token.get(RUNS));
+        assertThat(groupsOf("lena")).isEmpty();
+        assertThat(provider.usedRefreshTokens()).hasSizeGreaterThan(1).doesNotHaveDuplicates();
+        provider.knows("lena", "ops");
+        logIn();
+        assertStatus(401, token.get(RUNS));
+    }
+
+    @Test
+    void anEndedRefreshTokenEndsSessionsAndPausesTokensUntilTheNextLogin() throws Exception {
+        provider.knows("mia", "ops");
+        Browser session = logIn();
+        Browser token = tokenOf(session);
+
+        provider.answers("token", 400, "{\"error\": \"invalid_grant\"}");
+
+        soon().until(() -> events(AuditKind.ACCESS_WITHDRAWN, "mia").size() == 1);
+        assertStatus(401, session.get(RUNS));
+        assertStatus(401, token.get(RUNS));
+        provider.answerAgain();
+        logIn();
+        assertStatus(200, token.get(RUNS));
+    }
+
+    @Test
+    void rightsLapseWhileTheProviderFailsAndTokensReturnWithIt() throws Exception {
+        provider.knows("nils", "ops");
+        Browser session = logIn();
+        Browser token = tokenOf(session);
+
+        provider.answers("token", 503, "{}");
+
+        assertStatus(200, token.get(RUNS));
+        soon().untilAsserted(() -> assertStatus(401, token.get(RUNS)));
+        assertStatus(401, session.get(RUNS));
+        assertThat(groupsOf("nils")).containsExactly("operator");
+        provider.answerAgain();
+        soon().untilAsserted(() -> assertStatus(200, token.get(RUNS)));
+    }
+
+    /** Begins a login, and returns the path and query with which the provider sends the browser back. */
+    private String atProvider(Browser browser, String to) throws Exception {
+        provider.answerAgain();
+        HttpResponse<String> begun =
+                soon().until(() -> browser.get("/q/login/oidc?to=" + to), answer -> answer.statusCode() == 302);
+        URI back = provider.authorize(location(begun));
+        assertThat(back.toString()).startsWith("https://localhost/q/login/oidc/callback?");
+        return back.getRawPath() + "?" + back.getRawQuery();
+    }
+
+    private Browser logIn() throws Exception {
+        Browser browser = Browser.anonymous(port);
+        assertStatus(302, browser.get(atProvider(browser, "/")));
+        return browser;
+    }
+
+    private Browser tokenOf(Browser session) {
+        String request = Json.write(new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
+        HttpResponse<String> answer = session.post("/q" + Routes.TOKENS, request, OUR_PAGE);
+        assertStatus(201, answer);
+        return Browser.bearer(port, Json.read("a token", answer.body(), IssuedToken.class).secret());
+    }
+
+    private List<String> groupsOf(String user) {
+        return identities.createGroupQuery().groupMember(user).list().stream()
+                .map(Group::getId)
+                .toList();
+    }
+
+    private List<String> events(AuditKind kind, String value) {
+        return AuditInMemory.entries(jdbc, kind).stream()
+                .map(AuditEntry::jsonLine)
+                .filter(line -> line.contains("\"" + value + "\""))
+                .toList();
+    }
+
+    private static String location(HttpResponse<String> answer) {
+        assertStatus(302, answer);
+        return answer.headers().firstValue("Location").orElseThrow();
+    }
+
+    private static ConditionFactory soon() {
+        return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(300));
+    }
+}

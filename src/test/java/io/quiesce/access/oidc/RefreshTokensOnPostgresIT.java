@@ -1,0 +1,20 @@
+package io.quiesce.access.oidc;
+
+import io.quiesce.Postgres;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@Tag("matrix")
+final class RefreshTokensOnPostgresIT extends RefreshTokensTest {
+
+    @Override
+    JdbcClient database() throws IOException {
+        JdbcClient jdbc = Postgres.empty().client();
+        jdbc.sql(Files.readString(Path.of("src/main/resources/db/migration/V53__oidc_refresh_tokens.sql")))
+                .update();
+        return jdbc;
+    }
+}
