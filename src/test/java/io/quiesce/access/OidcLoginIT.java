@@ -240,10 +240,12 @@ class OidcLoginIT {
     }
 
     private Browser tokenOf(Browser session) {
-        String request = Json.write(new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
+        String request = Json.write(
+                new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
         HttpResponse<String> answer = session.post("/q" + Routes.TOKENS, request, OUR_PAGE);
         assertStatus(201, answer);
-        return Browser.bearer(port, Json.read("a token", answer.body(), IssuedToken.class).secret());
+        return Browser.bearer(
+                port, Json.read("a token", answer.body(), IssuedToken.class).secret());
     }
 
     private List<String> groupsOf(String user) {

@@ -74,7 +74,8 @@ public final class DirectoryAccounts {
     public void suspend(String source, String subject) {
         transactions.executeWithoutResult(tx -> rows.find(source, subject).ifPresent(known -> {
             rows.suspend(source, subject);
-            audit.record(AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, known.user(), "Is no longer confirmed by " + source));
+            audit.record(
+                    AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, known.user(), "Is no longer confirmed by " + source));
         }));
     }
 

@@ -130,7 +130,8 @@ final class LoginPage {
         Optional<String> person = WebappSessionFilter.personIn(session, engine.getName());
         Optional<String> idToken = oidc.flatMap(provider -> provider.idTokenIn(session));
         session.invalidate();
-        person.ifPresent(user -> audit.recordAtOnce(AuditEvent.of(AuditKind.LOGOUT, user, "Logged out")));
+        person.ifPresent(user -> audit.recordAtOnce(
+                AuditEvent.of(AuditKind.LOGOUT, user, "Logged out").with("address", request.getRemoteAddr())));
         if (idToken.isEmpty()) {
             return "redirect:/login";
         }

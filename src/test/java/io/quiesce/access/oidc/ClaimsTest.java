@@ -29,7 +29,13 @@ class ClaimsTest {
 
         assertThat(claims.person(settings("name-claim", "upn"), sso))
                 .isEqualTo(new DirectoryPerson(
-                        "https://localhost/realms/it", "7", "Jane", "Jane", "", "jane@example.org", Set.of("operator")));
+                        "https://localhost/realms/it",
+                        "7",
+                        "Jane",
+                        "Jane",
+                        "",
+                        "jane@example.org",
+                        Set.of("operator")));
     }
 
     @Test

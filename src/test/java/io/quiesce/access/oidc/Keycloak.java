@@ -41,8 +41,9 @@ final class Keycloak {
     /** Not 127.0.0.1, so that a browser takes it for another site than Quiesce. */
     private final String root = "http://localhost:" + port;
 
-    private final RestClient http =
-            RestClient.builder().requestFactory(new JdkClientHttpRequestFactory()).build();
+    private final RestClient http = RestClient.builder()
+            .requestFactory(new JdkClientHttpRequestFactory())
+            .build();
     private final Process server;
 
     /** Starts the server, or skips the test if it is missing. */

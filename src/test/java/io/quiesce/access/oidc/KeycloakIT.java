@@ -160,7 +160,9 @@ class KeycloakIT {
         HttpRequest request = HttpRequest.newBuilder(URI.create(HOME + Routes.RUNS))
                 .header("Authorization", "Bearer " + token)
                 .build();
-        return HttpClient.newHttpClient().send(request, BodyHandlers.discarding()).statusCode();
+        return HttpClient.newHttpClient()
+                .send(request, BodyHandlers.discarding())
+                .statusCode();
     }
 
     private void awaitTwoConfirmations() {

@@ -51,8 +51,7 @@ public final class MockProvider implements AutoCloseable {
 
     MockProvider(MockWebServerWrapper http) {
         server = new MockOAuth2Server(
-                new OAuth2Config(false, null, null, false, new OAuth2TokenProvider(), Set.of(), http),
-                new Scripted());
+                new OAuth2Config(false, null, null, false, new OAuth2TokenProvider(), Set.of(), http), new Scripted());
         server.start(InetAddress.getLoopbackAddress(), 0);
     }
 
@@ -82,10 +81,11 @@ public final class MockProvider implements AutoCloseable {
 
     /** Opens the login page as a browser would, and returns where the provider sends it. */
     public URI authorize(String address) throws IOException, InterruptedException {
-        URI back = URI.create(browser.send(HttpRequest.newBuilder(URI.create(address)).build(), BodyHandlers.discarding())
-                .headers()
-                .firstValue("Location")
-                .orElseThrow());
+        URI back = URI.create(
+                browser.send(HttpRequest.newBuilder(URI.create(address)).build(), BodyHandlers.discarding())
+                        .headers()
+                        .firstValue("Location")
+                        .orElseThrow());
         nonces.put(parameter(back, "code"), parameter(address, "nonce"));
         return back;
     }
@@ -114,7 +114,8 @@ public final class MockProvider implements AutoCloseable {
     public List<String> usedRefreshTokens() {
         return requests.stream()
                 .filter(request -> endpoint(request).equals("token"))
-                .flatMap(request -> Optional.ofNullable(request.getFormParameters().get("refresh_token")).stream())
+                .flatMap(request ->
+                        Optional.ofNullable(request.getFormParameters().get("refresh_token")).stream())
                 .toList();
     }
 

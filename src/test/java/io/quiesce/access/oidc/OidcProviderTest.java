@@ -119,7 +119,8 @@ class OidcProviderTest {
 
     @Test
     void refusesAnIdTokenThatTheProviderHasNotSigned() throws Exception {
-        PlainJWT unsigned = new PlainJWT(SignedJWT.parse(finish(begin()).idToken).getJWTClaimsSet());
+        PlainJWT unsigned =
+                new PlainJWT(SignedJWT.parse(finish(begin()).idToken).getJWTClaimsSet());
         provider = provider("issuer", mock.issuer());
         JWKSet others = new JWKSet(new RSAKeyGenerator(2048).keyID("default").generate());
 
@@ -236,7 +237,13 @@ class OidcProviderTest {
         nanos.addAndGet(Discovery.REUSE.toNanos());
 
         assertThat(provider.clientSecret()).isEqualTo("secret-of-a-file");
-        assertThat(provider("issuer", mock.issuer(), "client-secret-env", "", "client-secret-command", "echo of-a-store")
+        assertThat(provider(
+                                "issuer",
+                                mock.issuer(),
+                                "client-secret-env",
+                                "",
+                                "client-secret-command",
+                                "echo of-a-store")
                         .clientSecret())
                 .isEqualTo("of-a-store");
     }
@@ -264,8 +271,7 @@ class OidcProviderTest {
 
     private OidcProvider provider(String... changes) {
         OidcSettings settings = OidcSettingsTest.settings(changes);
-        SecretFetcher secrets =
-                new SecretFetcher(Map.of("SECRET", MockProvider.SECRET, "PATH", System.getenv("PATH")));
+        SecretFetcher secrets = new SecretFetcher(Map.of("SECRET", MockProvider.SECRET, "PATH", System.getenv("PATH")));
         return new OidcProvider(settings, new Discovery(settings, CALLBACK, secrets, nanos::get));
     }
 
@@ -287,7 +293,7 @@ class OidcProviderTest {
     private static void assertFails(ThrowingCallable call, Reason reason, String named) {
         assertThatThrownBy(call)
                 .hasMessageContaining(named)
-                .isInstanceOfSatisfying(
-                        OidcFailure.class, failure -> assertThat(failure.reason()).isEqualTo(reason));
+                .isInstanceOfSatisfying(OidcFailure.class, failure -> assertThat(failure.reason())
+                        .isEqualTo(reason));
     }
 }

@@ -59,7 +59,8 @@ class RefreshTokensTest {
         tokens.put(newLogin, NOW);
 
         assertThat(tokens.claim(jane, NOW, LATER)).isFalse();
-        assertThat(tokens.replace(jane, tokens.encrypt("jane", "rotated", "secret"), LATER)).isFalse();
+        assertThat(tokens.replace(jane, tokens.encrypt("jane", "rotated", "secret"), LATER))
+                .isFalse();
         assertThat(tokens.delete(jane)).isFalse();
         assertThat(tokens.dueAt(NOW)).containsExactly(newLogin);
     }
