@@ -183,7 +183,10 @@ class PeopleIT {
                 .forEach(it -> authorizations.deleteAuthorization(it.getId()));
         long others = allRights() - rightsOf("operator");
 
-        started();
+        assertThat(new Rights(identities, authorizations).establish())
+                .as("what the start records as revoked")
+                .extracting(Authorization::getId)
+                .containsExactly(extra.getId());
 
         assertThat(rightsOf("operator")).isEqualTo(granted);
         assertThat(allRights() - rightsOf("operator")).isEqualTo(others);
