@@ -3,6 +3,7 @@ package io.quiesce.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.quiesce.basics.Starter;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.powerfailure.ApprovalRequests;
@@ -65,7 +66,7 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
 
     private List<String> whoDidWhat() {
         return events().stream()
-                .filter(event -> !event.is(AuditKind.HOST_CHANGED))
+                .filter(event -> !event.is(AuditKind.HOST_CHANGED) && !Starter.isAutomatic(event.person()))
                 .map(event -> event.person() + " " + event.kind() + (event.forced() ? "!" : ""))
                 .toList();
     }
@@ -228,7 +229,7 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
     @Test
     void anApprovalInAdvanceIsRecordedAtEachStage(@Autowired ApprovalRequests requests, @Autowired Clock clock) {
         requests.ask(List.of(hosts.name()), false, "storms", clock.instant().plus(Duration.ofDays(2)), "operator");
-        long no = Long.parseLong(events().get(0).detail("approval"));
+        long no = Long.parseLong(events(AuditKind.APPROVAL_IN_ADVANCE).get(0).detail("approval"));
         requests.approve(no, "approver");
         requests.withdraw(no, "admin");
 
