@@ -1,4 +1,4 @@
-package io.quiesce.story;
+package io.quiesce.story.approval;
 
 import static io.quiesce.reload.InventoryOnDisk.write;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -31,6 +31,9 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.steps.support.StepFailureReason;
+import io.quiesce.story.ScriptedHosts;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
 import io.quiesce.transcript.RefusedAttempts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -152,13 +155,10 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         refusedAndRecorded(run, "solo", token, "solo started the run");
         refusedAndRecorded(run, "robot", token("robot"), ServiceAccounts.NO_PERSON);
         refusedAndRecorded(run, "dora", new Desk(port, "dora", TestDirectory.PASSWORD), "solo started the run");
-        for (String handover : List.of("/assignee", "/delegate")) {
-            assertThat(desk("solo")
-                            .post(task + handover, Map.of("userId", "approver"))
-                            .status())
-                    .isEqualTo(204);
-            refusedAndRecorded(run, "solo", desk("solo"), "solo started the run");
-        }
+        Map<String, String> toAnother = Map.of("userId", "approver");
+        assertThat(desk("solo").post(task + "/delegate", toAnother).status()).isEqualTo(403);
+        assertThat(desk("solo").post(task + "/assignee", toAnother).status()).isEqualTo(204);
+        refusedAndRecorded(run, "solo", desk("solo"), "solo started the run");
         assertThat(run.decisions()).isEmpty();
         assertThat(hosts.changes()).isEmpty();
 
