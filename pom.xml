@@ -12,11 +12,23 @@
 
   <groupId>io.quiesce</groupId>
   <artifactId>quiesce</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <name>Quiesce</name>
   <description>Runbook automation for clustered storage, drawn as BPMN.</description>
-  <!-- without it, ours would be a page of Spring Boot -->
+  <!-- without these, Quiesce would inherit Spring Boot's page, licence, authors and repository -->
   <url/>
+  <licenses>
+    <license/>
+  </licenses>
+  <developers>
+    <developer/>
+  </developers>
+  <scm>
+    <connection/>
+    <developerConnection/>
+    <tag/>
+    <url/>
+  </scm>
 
   <properties>
     <!-- what is shown in many circumstances is tagged "matrix": mvn verify runs the slice of it, and mvn -Pmatrix verify all -->
@@ -32,6 +44,8 @@
     <!-- the JVMs of the tests start much and repeat little: their optimising compiler would take more time than it gives back.
          That setting shrinks the code cache to 48 MiB, and a full cache switches the compiler off -->
     <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+    <!-- Maven leaves the SBOM out when it is offline, and the notices are made from it -->
+    <notices.skip>${settings.offline}</notices.skip>
     <java.version>17</java.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <camunda.version>7.24.0</camunda.version>
@@ -354,6 +368,7 @@
   </dependencies>
 
   <build>
+    <finalName>quiesce</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -504,6 +519,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>src/notices/*.java</include>
             </includes>
             <palantirJavaFormat>
               <version>${palantir.version}</version>
@@ -548,6 +564,7 @@
             <labDirectory>target/lab-it-${surefire.forkNumber}</labDirectory>
             <!-- processes of their own are started from it -->
             <packagedJar>${project.build.directory}/${project.build.finalName}.jar</packagedJar>
+            <noticesSkipped>${notices.skip}</noticesSkipped>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -586,6 +603,62 @@
           <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError</jvmArguments>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <executions>
+          <!-- the parent's execution, moved to where spring-boot:run and mvn test do not wait for it -->
+          <execution>
+            <phase>prepare-package</phase>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <outputName>maven.cdx</outputName>
+              <includeProvidedScope>false</includeProvidedScope>
+              <skipAttach>true</skipAttach>
+              <skip>${notices.skip}</skip>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${notices.skip}</skip>
+              <target>
+                <java sourcefile="src/notices/Notices.java" classpathref="maven.runtime.classpath" dir="${project.basedir}"
+                      fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg file="${project.build.directory}/maven.cdx.json"/>
+                  <arg pathref="maven.runtime.classpath"/>
+                  <arg file="${project.build.outputDirectory}/META-INF"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+          <!-- The manuals of earlier releases gave this name. Without the copy, a script would fail, or start a stale jar. -->
+          <execution>
+            <id>earlier-name</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy file="${project.build.directory}/${project.build.finalName}.jar"
+                      tofile="${project.build.directory}/quiesce-0.1.0-SNAPSHOT.jar" overwrite="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -596,6 +669,7 @@
       <properties>
         <skipITs>true</skipITs>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
+        <notices.skip>true</notices.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
@@ -678,7 +752,7 @@
                 <configuration>
                   <deb>${project.build.directory}/quiesce.deb</deb>
                   <controlDir>${project.basedir}/src/deb/control</controlDir>
-                  <!-- a later build is an upgrade of an earlier one -->
+                  <!-- a later build of a snapshot is an upgrade of an earlier one -->
                   <snapshotExpand>true</snapshotExpand>
                   <changesEnabled>false</changesEnabled>
                   <dataSet>
@@ -730,6 +804,22 @@
                       <type>file</type>
                       <src>${project.basedir}/src/deb/copyright</src>
                       <dst>/usr/share/doc/quiesce/copyright</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.outputDirectory}/META-INF/THIRD-PARTY-NOTICES.txt</src>
+                      <dst>/usr/share/doc/quiesce/THIRD-PARTY-NOTICES.txt</dst>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.build.outputDirectory}/META-INF/sbom/application.cdx.json</src>
+                      <dst>/usr/share/doc/quiesce/sbom.cdx.json</dst>
+                    </data>
+                    <!-- application.yml names this path, and stays as released: dpkg would ask everybody who has edited theirs -->
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/share/doc/quiesce/docs/settings.md</linkName>
+                      <linkTarget>reference/settings.md</linkTarget>
                     </data>
                     <data>
                       <type>file</type>

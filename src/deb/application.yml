@@ -1,6 +1,6 @@
 # Settings of Quiesce. It reads them at the start: systemctl restart quiesce
 # Only root and the user quiesce can read this file, so passwords may stand here. An upgrade keeps it.
-# All settings: /usr/share/doc/quiesce/docs/reference/settings.md
+# All settings: /usr/share/doc/quiesce/docs/settings.md
 
 server:
   # Only this machine reaches Quiesce. Put a proxy with TLS in front of it before you open it to others.

@@ -24,7 +24,7 @@ public final class DeploymentRefused extends ParseException {
     public DeploymentRefused(List<Violation> violations, List<String> neededBeside) {
         super(message(violations, neededBeside), violations.get(0).file(), List.of(), List.of());
         this.violations = List.copyOf(violations);
-        resorceReports = new ArrayList<>();
+        resorceReports.clear();
         Map<String, List<Problem>> byFile = new LinkedHashMap<>();
         for (Violation violation : violations) {
             byFile.computeIfAbsent(violation.file(), file -> new ArrayList<>()).add(new AtElement(violation));
