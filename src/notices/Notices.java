@@ -123,7 +123,8 @@ public final class Notices {
             libraries.append("    Source:   %s-sources.jar on Maven Central\n".formatted(fileName(library)));
             list(library.path("externalReferences")).stream()
                     .filter(reference -> reference.path("type").asText().equals("website"))
-                    .forEach(site -> libraries.append("              %s\n".formatted(site.path("url").asText())));
+                    .forEach(site -> libraries.append(
+                            "              %s\n".formatted(site.path("url").asText())));
         }
         libraries.append('\n');
     }
@@ -138,7 +139,9 @@ public final class Notices {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 if (entry.getSize() > 0 && LEGAL_FILE.matcher(entry.getName()).find()) {
-                    files.put(entry.getName(), new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
+                    files.put(
+                            entry.getName(),
+                            new String(zip.getInputStream(entry).readAllBytes(), UTF_8));
                 }
             }
         }
@@ -170,7 +173,8 @@ public final class Notices {
 
     private static String name(JsonNode library) {
         String group = library.has("group") ? library.get("group").asText() + ":" : "";
-        return group + library.path("name").asText() + " " + library.path("version").asText();
+        return group + library.path("name").asText() + " "
+                + library.path("version").asText();
     }
 
     /** Where a Maven repository keeps the library. */

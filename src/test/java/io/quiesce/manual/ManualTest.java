@@ -56,7 +56,10 @@ class ManualTest {
     @Test
     void everyPageThatTheProductNamesExists() throws IOException {
         List<String> named = new ArrayList<>();
-        for (Path file : files("src/main/java", "src/deb", "forms")) {
+        List<Path> files = files("src/main/java", "src/deb", "forms");
+        // the page that it names is a link in the package
+        files.remove(Path.of("src/deb/application.yml"));
+        for (Path file : files) {
             NAMED_PAGE
                     .matcher(Files.readString(file))
                     .results()

@@ -131,6 +131,15 @@ class DebianPackageIT {
         assertThat(done("cd / && sudo -u nobody quiesce --version")).containsPattern("Quiesce \\d");
         assertThat(done("bash -c '. /usr/share/bash-completion/completions/quiesce && complete -p quiesce'"))
                 .contains("-F _quiesce");
+        // earlier releases have 0.1.0~ and the time of their build
+        done("dpkg --compare-versions $(dpkg-deb -f quiesce.deb Version) gt 0.1.0");
+        done(
+                """
+                cd /usr/share/doc/quiesce
+                grep -q 'HeroDevs NES License' THIRD-PARTY-NOTICES.txt
+                grep -q CycloneDX sbom.cdx.json
+                test -s $(grep -o '/usr/share/.*' /etc/quiesce/application.yml)
+                """);
     }
 
     private String done(String script) throws IOException {
