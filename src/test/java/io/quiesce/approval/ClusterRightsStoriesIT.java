@@ -130,6 +130,16 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
     }
 
     @Test
+    void aLockedClusterKeepsItsRulesWhenTheFileDropsIt() {
+        StoryRun run = started(SHUTDOWN);
+
+        dropTheCluster();
+
+        run.asks(PLAN).refuses("operator", "approve", "members of answer").answerAs(answerer(), "reject");
+        run.endsAt("End_PlanWasRejected");
+    }
+
+    @Test
     void theNextNodeAsksAgainOnceTheApproverOfTheSeriesHasLostTheRight() {
         StoryRun run = started(SERIES);
         run.asks(PLAN).answerAs(answerer(), "approve");

@@ -67,7 +67,15 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     }
 
     void setRules(String rules) {
-        write(FILE, inventory(rules));
+        save(inventory(rules));
+    }
+
+    void dropTheCluster() {
+        save(text(cluster("web", "hosts", "web-1:10103")));
+    }
+
+    private void save(String text) {
+        write(FILE, text);
         poll.poll();
         poll.poll();
     }

@@ -17,7 +17,6 @@ import io.quiesce.transcript.decisions.Question;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -74,15 +73,7 @@ public final class StandingApprovals {
                 .toList();
         Optional<Grant> grant = approvals.stream()
                 .flatMap(approval -> approval.covering(runId).stream())
-                .filter(granted ->
-                        mayAnswer(granted.person(), token) && mayAnswerForCluster(granted.person(), runId, token))
-                .filter(granted -> secondApprover
-                        .refusal(
-                                runId,
-                                Respondent.named(
-                                        granted.person(),
-                                        token.getProcessEngineServices().getIdentityService()))
-                        .isEmpty())
+                .filter(granted -> mayApprove(granted.person(), runId, token))
                 .findFirst()
                 .filter(any -> applying.stream().allMatch(rule -> allows(rule, runId)));
         grant.ifPresent(granted -> {
@@ -92,28 +83,26 @@ public final class StandingApprovals {
         return grant.isPresent();
     }
 
+    /** The person's groups and the rules of the cluster count as they are now. */
+    private boolean mayApprove(String name, String runId, DelegateExecution token) {
+        Respondent person = Respondent.named(name, token.getProcessEngineServices().getIdentityService());
+        return isAsked(person, token)
+                && clusterRules.ofRun(runId).refusal(ClusterRight.ANSWER, person.groups()).isEmpty()
+                && secondApprover.refusal(runId, person).isEmpty();
+    }
+
     /** An editor may keep the approval for certain people. A task that names them by an expression opens. */
-    private static boolean mayAnswer(String person, DelegateExecution token) {
+    private static boolean isAsked(Respondent person, DelegateExecution token) {
         if (!(token.getBpmnModelElementInstance() instanceof UserTask task)) {
             return false;
         }
-        if (person.equals(task.getCamundaAssignee())
-                || task.getCamundaCandidateUsersList().contains(person)) {
+        if (person.name().equals(task.getCamundaAssignee())
+                || task.getCamundaCandidateUsersList().contains(person.name())) {
             return true;
         }
-        IdentityService identity = token.getProcessEngineServices().getIdentityService();
-        return Respondent.named(person, identity).groups().stream()
+        return person.groups().stream()
                 .anyMatch(group -> ADMINISTRATORS.contains(group)
                         || task.getCamundaCandidateGroupsList().contains(group));
-    }
-
-    private boolean mayAnswerForCluster(String person, String runId, DelegateExecution token) {
-        Respondent now =
-                Respondent.named(person, token.getProcessEngineServices().getIdentityService());
-        return clusterRules
-                .ofRun(runId)
-                .refusal(ClusterRight.ANSWER, now.groups())
-                .isEmpty();
     }
 
     private static boolean allows(DecisionRule rule, String runId) {
