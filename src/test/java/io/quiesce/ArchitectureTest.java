@@ -145,6 +145,7 @@ class ArchitectureTest {
                 .resideInAnyPackage("io.quiesce..")
                 .and()
                 .resideOutsideOfPackages(
+                        "io.quiesce.approval..",
                         "io.quiesce.audit..",
                         "io.quiesce.access.directory..",
                         "io.quiesce.access.oidc..",
