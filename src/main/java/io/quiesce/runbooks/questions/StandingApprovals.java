@@ -85,9 +85,13 @@ public final class StandingApprovals {
 
     /** The person's groups and the rules of the cluster count as they are now. */
     private boolean mayApprove(String name, String runId, DelegateExecution token) {
-        Respondent person = Respondent.named(name, token.getProcessEngineServices().getIdentityService());
+        Respondent person =
+                Respondent.named(name, token.getProcessEngineServices().getIdentityService());
         return isAsked(person, token)
-                && clusterRules.ofRun(runId).refusal(ClusterRight.ANSWER, person.groups()).isEmpty()
+                && clusterRules
+                        .ofRun(runId)
+                        .refusal(ClusterRight.ANSWER, person.groups())
+                        .isEmpty()
                 && secondApprover.refusal(runId, person).isEmpty();
     }
 
