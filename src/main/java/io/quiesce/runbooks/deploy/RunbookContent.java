@@ -11,6 +11,7 @@ import io.quiesce.runbooks.forms.FormLists;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -53,8 +54,8 @@ public record RunbookContent(Map<String, FileText> files) {
         ScriptFiles scripts = new ScriptFiles(files);
         Map<String, Boolean> isShippedScript = new HashMap<>();
         InJar.SCRIPTS.forEach((name, text) -> scripts.fileOf(name)
-                .ifPresent(file ->
-                        isShippedScript.merge(file, FileText.of(text).equals(files.get(file)), Boolean::logicalAnd)));
+                .ifPresent(file -> isShippedScript.merge(
+                        file, Objects.equals(FileText.of(text), files.get(file)), Boolean::logicalAnd)));
         return files.entrySet().stream()
                 .filter(file -> !isShippedScript.getOrDefault(file.getKey(), false))
                 .filter(file -> !InJar.DIAGRAMS_AND_FORMS.contains(
