@@ -1,5 +1,6 @@
 package io.quiesce.transcript.decisions;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quiesce.audit.AuditEvent;
@@ -24,6 +25,9 @@ public final class DecisionEvents {
 
     /** The choices that go on past a failure or an unfinished wait. */
     private static final Set<String> OVERRIDING = Set.of(Decision.SKIP, Decision.PROCEED, "accept");
+
+    /** A check that names no object stands for its sentence, as in "Disks on db-2: 1 has failed". A host wrote that. */
+    private static final Pattern QUOTE = Pattern.compile("(?s): \\S*\\s.*");
 
     private static final int NAMED = 5;
 
@@ -167,7 +171,15 @@ public final class DecisionEvents {
     }
 
     private static String names(DecisionScope scope) {
-        return Naming.firstFew(List.copyOf(new TreeSet<>(scope.objects())), NAMED);
+        return Naming.firstFew(objects(scope), NAMED);
+    }
+
+    private static List<String> objects(DecisionScope scope) {
+        return scope.objects().stream()
+                .map(object -> QUOTE.matcher(object).replaceFirst(""))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private AuditEvent about(AuditEvent event, Row row, DecisionScope scope) {
@@ -177,7 +189,7 @@ public final class DecisionEvents {
                 .with(
                         "objectCount",
                         scope.objects().isEmpty() ? "" : scope.objects().size())
-                .with("objects", String.join(", ", new TreeSet<>(scope.objects())));
+                .with("objects", String.join(", ", objects(scope)));
     }
 
     /** Returns the empty text unless the decision is about one object, and the run knows that as a node. */
