@@ -55,7 +55,7 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
     private List<AuditEntry> events() {
         return AuditInMemory.entries(jdbc).stream()
                 .filter(event -> event.no() > before)
-                .filter(event -> !event.category().equals("logins") && !event.is(AuditKind.INVENTORY_CHANGED))
+                .filter(event -> !event.category().equals("logins") && !Starter.isAutomatic(event.person()))
                 .filter(event -> !event.category().equals("log"))
                 .toList();
     }
@@ -66,7 +66,7 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
 
     private List<String> whoDidWhat() {
         return events().stream()
-                .filter(event -> !event.is(AuditKind.HOST_CHANGED) && !Starter.isAutomatic(event.person()))
+                .filter(event -> !event.is(AuditKind.HOST_CHANGED))
                 .map(event -> event.person() + " " + event.kind() + (event.forced() ? "!" : ""))
                 .toList();
     }
