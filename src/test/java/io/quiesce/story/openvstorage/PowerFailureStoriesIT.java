@@ -3,6 +3,9 @@ package io.quiesce.story.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.access.directory.DirectoryAccounts;
+import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.Fault;
@@ -14,7 +17,9 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.camunda.bpm.engine.IdentityService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +89,26 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.rebootByHand("ovs-m3");
 
         assertThat(reportPowerFailure().id()).isNotEqualTo(first.id());
+    }
+
+    @Test
+    void anApprovalHoldsWhileTheDirectoryIsOffButNotOnceItsPersonHasLeft() throws NotAdmitted {
+        DirectoryAccounts accounts = beans.getBean(DirectoryAccounts.class);
+        accounts.admit(new DirectoryPerson("ldap", "1", "dora", "", "", "", Set.of("approver")));
+        approveInAdvance();
+        jdbc.sql("update approval_in_advance set approved_by = 'dora'").update();
+        jdbc.sql("update directory_subject set confirmed_at = timestamp with time zone '2020-01-01 00:00:00Z'")
+                .update();
+        assertThat(accounts.hasLapsed("dora")).isTrue();
+
+        StoryRun run = reportPowerFailure();
+        letQuiesceAnswer(run);
+        run.endsAt("End_EnvironmentIsOff");
+        assertThat(run.decisions()).containsExactly("dora approve");
+
+        accounts.withdraw("ldap", "1");
+        assertThat(ups().get(REPORT).body().at("/0/approved").asBoolean(true)).isFalse();
+        beans.getBean(IdentityService.class).deleteUser("dora");
     }
 
     @Test
