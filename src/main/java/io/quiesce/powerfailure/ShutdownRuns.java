@@ -16,8 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
@@ -63,17 +61,20 @@ final class ShutdownRuns {
 
     /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
     List<String> clusters() {
-        List<Cluster> all = inventory.clustersAndSites();
-        Set<String> unattended = all.stream()
-                .map(ShutdownRuns::runbook)
-                .distinct()
-                .filter(runbook -> runbooks.starts().containsKey(runbook) || further.hasPlan(runbook))
-                .filter(runbook -> !further.areAskedBy(runbook))
-                .collect(Collectors.toSet());
-        return all.stream()
-                .filter(cluster -> unattended.contains(runbook(cluster)))
+        Map<Version, Boolean> unattended = new HashMap<>();
+        return inventory.clustersAndSites().stream()
+                .filter(cluster -> unattended.computeIfAbsent(
+                        new Version(runbook(cluster), versions.releasedFor(cluster.name(), runbook(cluster))),
+                        this::needsNobody))
                 .map(Cluster::name)
                 .toList();
+    }
+
+    private record Version(String runbook, Optional<String> id) {}
+
+    private boolean needsNobody(Version version) {
+        return (runbooks.starts().containsKey(version.runbook()) || further.hasPlan(version.runbook(), version.id()))
+                && further.of(version.runbook(), version.id()).isEmpty();
     }
 
     private static String runbook(Cluster cluster) {

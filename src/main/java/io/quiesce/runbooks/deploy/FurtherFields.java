@@ -32,24 +32,36 @@ public final class FurtherFields {
 
     /** Returns the names of these fields; none if the runbook is not deployed. */
     public List<String> of(String runbook) {
-        return ofLatest(runbook, latest -> deployed.of(latest).fields()).orElse(Set.of()).stream()
+        return of(runbook, Optional.empty());
+    }
+
+    /** @param version the id of a definition; empty for the latest */
+    public List<String> of(String runbook, Optional<String> version) {
+        return read(runbook, version, found -> deployed.of(found).fields()).orElse(Set.of()).stream()
                 .filter(field -> !isKnown(runbook, field))
                 .toList();
     }
 
     /** Whether the runbook has a plan, so that its start form can offer a plan-only run. */
     public boolean hasPlan(String runbook) {
-        return ofLatest(runbook, deployed::hasPlan).orElse(false);
+        return hasPlan(runbook, Optional.empty());
     }
 
-    private <T> Optional<T> ofLatest(String runbook, Function<ProcessDefinition, T> read) {
+    /** @param version the id of a definition; empty for the latest */
+    public boolean hasPlan(String runbook, Optional<String> version) {
+        return read(runbook, version, deployed::hasPlan).orElse(false);
+    }
+
+    private <T> Optional<T> read(String runbook, Optional<String> version, Function<ProcessDefinition, T> read) {
         var configuration = (ProcessEngineConfigurationImpl) engine.getObject().getProcessEngineConfiguration();
         return configuration
                 .getCommandExecutorTxRequired()
                 .execute(context -> context.runWithoutAuthorization(() -> {
-                    ProcessDefinition latest =
-                            context.getProcessDefinitionManager().findLatestDefinitionByKeyAndTenantId(runbook, null);
-                    return Optional.ofNullable(latest).map(read);
+                    var definitions = context.getProcessDefinitionManager();
+                    ProcessDefinition found = version.isPresent()
+                            ? definitions.findLatestProcessDefinitionById(version.get())
+                            : definitions.findLatestDefinitionByKeyAndTenantId(runbook, null);
+                    return Optional.ofNullable(found).map(read);
                 }));
     }
 

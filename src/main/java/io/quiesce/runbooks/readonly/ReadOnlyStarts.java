@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.readonly;
 
+import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.RunbookVersions;
 import java.util.HashMap;
@@ -23,14 +24,17 @@ public final class ReadOnlyStarts {
     private static final List<String> OPERATOR = List.of("operator");
 
     private final RunbookVersions versions;
+    private final FurtherFields further;
     private final ObjectProvider<IdentityService> identity;
     private final ObjectProvider<RepositoryService> repository;
 
     ReadOnlyStarts(
             RunbookVersions versions,
+            FurtherFields further,
             ObjectProvider<IdentityService> identity,
             ObjectProvider<RepositoryService> repository) {
         this.versions = versions;
+        this.further = further;
         this.identity = identity;
         this.repository = repository;
     }
@@ -50,6 +54,11 @@ public final class ReadOnlyStarts {
     /** Like {@link #planOnly}, for a status runbook. */
     public String status(String runbook, String cluster, String reason, String person) {
         return start(runbook, Map.of("cluster", cluster, "reason", reason), person);
+    }
+
+    /** Returns the fields that an editor has added to the start form of the version that would start here. */
+    public List<String> furtherFields(String runbook, String cluster) {
+        return further.of(runbook, versions.releasedFor(cluster, runbook));
     }
 
     public boolean isDeployed(String runbook) {

@@ -74,7 +74,8 @@ public final class RunbookVersions {
                 .getId();
     }
 
-    private Optional<String> releasedFor(String cluster, String runbook) {
+    /** Returns the id of the definition that {@link #start} takes; empty if it takes the latest. */
+    public Optional<String> releasedFor(String cluster, String runbook) {
         return rules.of(cluster).secondPerson()
                 ? newestFirst(runbook).stream()
                         .map(ProcessDefinition::getId)

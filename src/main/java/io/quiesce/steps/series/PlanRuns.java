@@ -8,7 +8,7 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Readiness.Answer;
-import io.quiesce.runbooks.deploy.FurtherFields;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
@@ -37,7 +37,7 @@ final class PlanRuns {
     private final ReadOnlyRuns readOnlyRuns;
     private final Plans plans;
     private final SiteTurns siteTurns;
-    private final FurtherFields further;
+    private final ReadOnlyStarts starts;
     private final RunValues values;
 
     PlanRuns(
@@ -46,14 +46,14 @@ final class PlanRuns {
             ReadOnlyRuns readOnlyRuns,
             Plans plans,
             SiteTurns siteTurns,
-            FurtherFields further,
+            ReadOnlyStarts starts,
             RunValues values) {
         this.store = store;
         this.children = children;
         this.readOnlyRuns = readOnlyRuns;
         this.plans = plans;
         this.siteTurns = siteTurns;
-        this.further = further;
+        this.starts = starts;
         this.values = values;
     }
 
@@ -86,12 +86,13 @@ final class PlanRuns {
     private boolean start(StepContext context, Series series, Turn turn) {
         Lease lease = context.lease();
         String runbook = turn.runbook(series.runbook());
-        Map<String, Object> variables = furtherFields(lease, runbook);
+        String cluster = series.ofSite() ? turn.name() : lease.cluster();
+        Map<String, Object> variables = furtherFields(lease, runbook, cluster);
         variables.putAll(
                 series.ofSite()
                         ? siteTurns.settingsFor(runbook, lease)
                         : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
-        variables.put("cluster", series.ofSite() ? turn.name() : lease.cluster());
+        variables.put("cluster", cluster);
         variables.put("reason", lease.reason());
         try {
             children.plan(context, series.planKey(turn), runbook, variables);
@@ -104,9 +105,9 @@ final class PlanRuns {
     }
 
     /** Returns the parent's values for the fields that an editor has added to the child's start form. */
-    private Map<String, Object> furtherFields(Lease parent, String runbook) {
+    private Map<String, Object> furtherFields(Lease parent, String runbook, String cluster) {
         Map<String, Object> fields = new HashMap<>();
-        for (String name : further.of(runbook)) {
+        for (String name : starts.furtherFields(runbook, cluster)) {
             List<String> given = values.kept(parent.runId(), name);
             if (!given.isEmpty()) {
                 fields.put(name, given.size() == 1 ? given.get(0) : given);

@@ -11,7 +11,6 @@ import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.series.Listing;
@@ -31,21 +30,13 @@ final class SiteTurns {
 
     private final Inventory inventory;
     private final ReadOnlyStarts starts;
-    private final FurtherFields further;
     private final Originals runbooks;
     private final Plans plans;
     private final DeployedDiagram diagrams;
 
-    SiteTurns(
-            Inventory inventory,
-            ReadOnlyStarts starts,
-            FurtherFields further,
-            Originals runbooks,
-            Plans plans,
-            DeployedDiagram diagrams) {
+    SiteTurns(Inventory inventory, ReadOnlyStarts starts, Originals runbooks, Plans plans, DeployedDiagram diagrams) {
         this.inventory = inventory;
         this.starts = starts;
-        this.further = further;
         this.runbooks = runbooks;
         this.plans = plans;
         this.diagrams = diagrams;
@@ -84,9 +75,9 @@ final class SiteTurns {
             return Optional.of(
                     Finding.informs(cluster.name(), isShutdown ? SiteCode.STAYS_ON : SiteCode.STAYS_AS_IT_IS, runbook));
         }
-        return further.areAskedBy(runbook)
-                ? Optional.of(Finding.blocks(cluster.name(), SiteCode.NEEDS_FORM, runbook))
-                : Optional.empty();
+        return starts.furtherFields(runbook, cluster.name()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.blocks(cluster.name(), SiteCode.NEEDS_FORM, runbook));
     }
 
     /** Returns those settings of the site's run that the runbook of a cluster takes. */

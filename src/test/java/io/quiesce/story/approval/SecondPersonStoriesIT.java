@@ -25,6 +25,7 @@ import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.basics.Starter;
 import io.quiesce.reload.InventoryPoll;
 import io.quiesce.runbooks.EngineRest;
+import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.folder.WholeRunbook;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.release.RunbookVersions;
@@ -43,6 +44,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -417,9 +419,17 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
-    void aPowerFailureShutsDownWhoeverReportsItAndWhateverWaitsForItsRelease() throws IOException {
+    void aPowerFailureShutsDownWhoeverReportsItAndWhateverWaitsForItsRelease(@Autowired FurtherFields further)
+            throws IOException {
         desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator")), null);
-        deploy(SHUTDOWN, edited(SHUTDOWN, "before a power failure"));
+        Map<String, String> files = new HashMap<>(WholeRunbook.of(SHUTDOWN, edited(SHUTDOWN, "with a ticket")));
+        files.computeIfPresent(
+                "forms/hosts-shutdown-start.form",
+                (name, form) -> form.replaceFirst(
+                        "\"components\": \\[",
+                        "$0{\"type\": \"number\", \"id\": \"Field_Ticket\", \"key\": \"ticket\", \"label\": \"Ticket\"},"));
+        deploy(SHUTDOWN, files);
+        assertThat(further.of(SHUTDOWN)).containsExactly("ticket");
 
         StoryRun run = reportedBy("solo");
 
@@ -534,7 +544,11 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
 
     /** Deploys as edith, with the Modeler's request. */
     private void deploy(String id, String diagram) throws IOException {
-        HttpResponse<String> answer = engine().deploy(id, EngineRest.byFileName(WholeRunbook.of(id, diagram)));
+        deploy(id, WholeRunbook.of(id, diagram));
+    }
+
+    private void deploy(String id, Map<String, String> files) throws IOException {
+        HttpResponse<String> answer = engine().deploy(id, EngineRest.byFileName(files));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         deployments.add(Json.readTree("a deployment", answer.body()).path("id").asText());
     }
