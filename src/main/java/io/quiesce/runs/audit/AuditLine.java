@@ -6,7 +6,9 @@ import io.quiesce.runbooks.forms.VisibleText;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One entry in the words of the page. Every text has its invisible characters made visible. */
 public record AuditLine(AuditEntry entry, ZoneId zone) {
@@ -16,6 +18,7 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
             EnumSet.of(AuditKind.RUN_ABORTED, AuditKind.RUN_DELETED, AuditKind.HISTORY_DELETED, AuditKind.SEAL_BROKEN);
     private static final Set<AuditKind> REFUSED =
             EnumSet.of(AuditKind.LOGIN_FAILED, AuditKind.REFUSED, AuditKind.INVENTORY_REFUSED);
+    private static final List<String> DETAILS = List.of("address", "accepted", "changed", "repeats");
 
     public String time() {
         return TIME.format(entry.at().atZone(zone));
@@ -60,10 +63,12 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
         return quoted(entry.detail("secondComment"));
     }
 
-    /** Says how many equal events were folded into this entry; empty if none were. */
-    public String repeats() {
-        String repeats = entry.detail("repeats");
-        return repeats.isEmpty() ? "" : "(repeats: %s)".formatted(VisibleText.in(repeats));
+    /** Returns the details that the text leaves out and a reader asks for. The exports have all. */
+    public String details() {
+        return DETAILS.stream()
+                .filter(entry.details()::containsKey)
+                .map(name -> name + ": " + VisibleText.in(entry.detail(name)))
+                .collect(Collectors.joining(" · "));
     }
 
     public String cluster() {

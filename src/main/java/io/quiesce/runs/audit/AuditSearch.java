@@ -29,7 +29,9 @@ public final class AuditSearch {
 
     static final int PAGE = 200;
     static final int MAX_COUNTED = 1_000;
-    static final int RECENT = 20_000;
+
+    /** About as many rows as H2 reads from its file in a tenth of a second. */
+    static final int RECENT = 5_000;
 
     /** @param kind the value of the parameter; empty for all kinds */
     public record Tab(String kind, String label, long count, boolean more) {

@@ -65,11 +65,12 @@ class AuditRowTest {
 
     @Test
     void showsCharactersThatCouldDisguiseAComment() {
-        AuditEvent event = DECISION.withComment("a\u202Eb").withSecondPerson("x\u200By");
+        AuditEvent event = DECISION.withComment("a\u202Eb").withSecondPerson("x\u200By").with("accepted", "\u202E").with("step", "s");
 
         AuditLine line = new AuditLine(Entry.of(1, "2027-01-12T21:29:40Z", event), BERLIN);
 
         assertThat(line.comment()).contains("a[U+202E]b");
         assertThat(line.secondPerson()).isEqualTo("x[U+200B]y");
+        assertThat(line.details()).isEqualTo("accepted: [U+202E]");
     }
 }

@@ -100,14 +100,19 @@ class AuditBench {
         try (Connection connection = DriverManager.getConnection(url, "sa", "");
                 Statement statement = connection.createStatement()) {
             for (int first = 1; first <= EVENTS; first += AT_ONCE) {
-                statement.execute(FILL.formatted(EVENTS, series.formatted(first, first + AT_ONCE - 1)));
+                String numbers = series.formatted(first, first + AT_ONCE - 1);
+                statement.execute(FILL.formatted(EVENTS, numbers));
+                statement.execute("insert into sealed_event select x, x / 1000 from " + numbers);
             }
-            statement.execute("insert into sealed_event select x, x / 1000 from " + series.formatted(1, EVENTS));
             statement.execute("analyze");
         }
     }
 
     private static void measure(Desk auditor) {
+        // the JVM compiles the code of the page during the first requests
+        for (int number = 0; number < REQUESTS; number++) {
+            auditor.file("/audit");
+        }
         List<String> slow = new ArrayList<>();
         System.out.printf(Locale.ROOT, "%-32s %8s %8s %8s%n", "milliseconds", "median", "p95", "most");
         searches().forEach((name, search) -> {
