@@ -65,7 +65,10 @@ class AuditRowTest {
 
     @Test
     void showsCharactersThatCouldDisguiseAComment() {
-        AuditEvent event = DECISION.withComment("a\u202Eb").withSecondPerson("x\u200By").with("accepted", "\u202E").with("step", "s");
+        AuditEvent event = DECISION.withComment("a\u202Eb")
+                .withSecondPerson("x\u200By")
+                .with("accepted", "\u202E")
+                .with("step", "s");
 
         AuditLine line = new AuditLine(Entry.of(1, "2027-01-12T21:29:40Z", event), BERLIN);
 
