@@ -36,7 +36,8 @@ quiesce:
     - name: ceph-east
       stack: ceph
       ssh: { user: ops, sudo: true }
-      # Only operators and approvers who are also in these groups. See docs/how-to/cluster-rights.md.
+      # Whoever starts a run cannot approve it, and only these groups may start, answer and abort.
+      # See docs/how-to/approval-rules.md and docs/how-to/cluster-rights.md.
       # approval: { second-person: true, start: [storage], answer: [storage, oncall], abort: [storage, oncall] }
       # Values for commands, in applications and in your own runbooks. Write {{name}} outside quotes.
       facts:
