@@ -73,8 +73,8 @@ public enum WorkGroup {
 
     /**
      * Changes and deploys diagrams and forms, and sees on the front page which files are not deployed. Neither starts
-     * nor sees runs. A deployed diagram can run code on this machine, so an editor is trusted as much as an
-     * administrator. An editor may not delete a deployment, which would delete runs and their history with it.
+     * nor sees runs. A deployed diagram can run any command on the hosts, unless a second person must
+     * release it. An editor may not delete a deployment, which would delete runs and their history with it.
      */
     EDITOR(
             "Editors",
