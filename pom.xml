@@ -564,7 +564,8 @@
             <labDirectory>target/lab-it-${surefire.forkNumber}</labDirectory>
             <!-- processes of their own are started from it -->
             <packagedJar>${project.build.directory}/${project.build.finalName}.jar</packagedJar>
-            <noticesSkipped>${notices.skip}</noticesSkipped>
+            <!-- the placeholder alone would be a Boolean, which Failsafe cannot pass on -->
+            <notices>skip=${notices.skip}</notices>
           </systemPropertyVariables>
         </configuration>
         <executions>

@@ -28,7 +28,7 @@ class JarContentsIT {
 
     @Test
     void theSbomAndTheNoticesCoverEveryLibraryInTheJar() throws IOException {
-        assumeThat(Boolean.getBoolean("noticesSkipped")).as("Maven is offline").isFalse();
+        assumeThat(System.getProperty("notices")).as("Maven is offline").isNotEqualTo("skip=true");
 
         try (FileSystem jar = FileSystems.newFileSystem(JAR);
                 Stream<Path> libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
