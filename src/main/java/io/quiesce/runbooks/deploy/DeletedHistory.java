@@ -39,7 +39,8 @@ public final class DeletedHistory {
                         where ID_ = ? and not exists (select 1 from deleted_history where instance_id = ID_)""")
                 .params(person, Instant.now(clock).atOffset(ZoneOffset.UTC), instanceId)
                 .update();
-        if (added > 0) {
+        // without a person it is the clean-up of old runs, which records an event of its own
+        if (added > 0 && !person.isEmpty()) {
             jdbc.sql("select * from deleted_history where instance_id = ? and instance_id = root_id")
                     .param(instanceId)
                     .query(DeletedHistory::read)
