@@ -160,7 +160,8 @@ class StatusStoriesIT extends StatusStory<ScriptedHosts> {
     void whatAKilledEngineWasStartingIsStartedOnceByTheOthers() {
         StoryRun run = start(SHUTDOWN);
         StatusRuns killed = ofAnotherEngine(StatusRuns.class);
-        ReflectionTestUtils.setField(killed, "starts", killedAt(ReadOnlyStarts.class, "runtime", ObjectProvider.class));
+        ReflectionTestUtils.setField(
+                killed, "starts", killedAt(ReadOnlyStarts.class, "identity", ObjectProvider.class));
         long before = statusRunsSoFar();
 
         // keeps this engine's own timer out
