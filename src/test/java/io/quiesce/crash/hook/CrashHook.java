@@ -11,6 +11,7 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
@@ -41,9 +42,6 @@ public class CrashHook {
                 if (name.equals("stepRunner")) {
                     watchSteps(bean, reaper, database);
                 }
-                if (bean instanceof ActGuard guard) {
-                    return (ActGuard) (context, step) -> guard.guarded(context, unwrapped(step));
-                }
                 if (bean instanceof JavaDelegate delegate) {
                     return new WatchedDelegate(delegate, reaper, database);
                 }
@@ -55,7 +53,7 @@ public class CrashHook {
         };
     }
 
-    /** Only the runner gets wrapped steps. Other beans need a step by its class, or by its further interfaces. */
+    /** Only the runner gets wrapped steps and guards. Other beans need one by its class, or by its further interfaces. */
     private static void watchSteps(Object runner, Reaper reaper, ObjectProvider<DataSource> database) {
         DirectFieldAccessor fields = new DirectFieldAccessor(runner);
         Object beans = fields.getPropertyValue("beans");
@@ -65,6 +63,13 @@ public class CrashHook {
                     return bean instanceof Step step ? new WatchedStep(step, reaper, database) : bean;
                 });
         fields.setPropertyValue("beans", watching);
+        List<?> guards = (List<?>) Objects.requireNonNull(fields.getPropertyValue("guards"));
+        fields.setPropertyValue(
+                "guards",
+                guards.stream()
+                        .map(ActGuard.class::cast)
+                        .<ActGuard>map(guard -> (context, step) -> guard.guarded(context, unwrapped(step)))
+                        .toList());
     }
 
     /** Guards tell steps apart by their class. */

@@ -41,8 +41,8 @@ class CrashSliceIT {
     void anEngineThatIsKilledWhenAServerGoesOffPowersItOffOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, Set.of(POWERING_OFF), false);
 
-        assertThat(result.killed()).containsExactly(POWERING_OFF);
         assertThat(result.faults()).isEmpty();
+        assertThat(result.killed()).containsExactly(POWERING_OFF);
         assertThat(result.effects()).containsEntry("ovs-e1: shutdown requested ovs-e1", 1L);
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
@@ -52,8 +52,8 @@ class CrashSliceIT {
     void anEngineThatIsKilledAtEachActOfARunDoesEachOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, ACTING, false);
 
-        assertThat(result.killed()).containsExactlyInAnyOrderElementsOf(ACTING);
         assertThat(result.faults()).isEmpty();
+        assertThat(result.killed()).containsExactlyInAnyOrderElementsOf(ACTING);
         assertThat(result.effects()).containsEntry("ovs-e1: shutdown requested ovs-e1", 1L);
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
