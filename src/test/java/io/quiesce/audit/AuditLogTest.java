@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,12 @@ class AuditLogTest {
     void openTheLog() {
         siem = new SiemLog(new AuditSettings(folder.resolve("log/audit.log").toString()));
         audit = new AuditLog(jdbc, transactions, siem, clock);
+    }
+
+    /** The log's thread must not write while the folder is removed. */
+    @AfterEach
+    void closeTheLog() {
+        siem.close();
     }
 
     private List<AuditEntry> entries() {
