@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,17 +86,20 @@ final class ManyDeadPeersIT {
         return runner.run(target, Command.read("many", "echo here", Duration.ofMinutes(2)));
     }
 
-    private static long threadsOfConnections() {
+    /** sshj names its threads after the peer. Other tests of this JVM may still have connections, to other ports. */
+    private long threadsOfConnections() {
+        List<String> peers = Stream.concat(
+                        Stream.of(server.port()), wires.stream().map(Wire::port))
+                .map(port -> ":" + port + "-")
+                .toList();
         return Thread.getAllStackTraces().keySet().stream()
-                .filter(Thread::isAlive)
-                .filter(thread ->
-                        thread.getName().startsWith("sshj-") || thread.getName().startsWith("keep-alive"))
+                .map(Thread::getName)
+                .filter(name -> name.startsWith("sshj-") && peers.stream().anyMatch(name::contains))
                 .count();
     }
 
     @Test
     void deadPeersTimeOutWithoutBlockingOthersOrLeaking() {
-        long before = threadsOfConnections();
         wires.forEach(wire -> wire.meets(Trouble.BLACK_HOLE));
         long begin = System.nanoTime();
 
@@ -116,10 +120,10 @@ final class ManyDeadPeersIT {
         assertThat(allAfter).isLessThan(SILENCE.multipliedBy(8));
 
         wires.forEach(Wire::mend);
-        await().atMost(30, TimeUnit.SECONDS).until(() -> threadsOfConnections() - before <= threadsPerConnection());
+        await().atMost(30, TimeUnit.SECONDS).until(() -> threadsOfConnections() <= threadsPerConnection());
         assertThat(fanOut.over(dead, this::read).values())
                 .allSatisfy(result -> assertThat(result).isInstanceOf(Exited.class));
-        assertThat(threadsOfConnections() - before).isEqualTo((DEAD + 1) * threadsPerConnection());
+        assertThat(threadsOfConnections()).isEqualTo((DEAD + 1) * threadsPerConnection());
     }
 
     /** The reader thread and the keep-alive thread of sshj. */
