@@ -9,23 +9,36 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** The clock of the application and of its engine, which a test may put forward. */
+/** A clock that a test may put forward. */
 public final class MovableClock extends Clock {
 
+    private final boolean movesEngines;
     private volatile Duration ahead = Duration.ZERO;
 
+    /** Makes a clock that moves nothing else. */
+    public MovableClock() {
+        this(false);
+    }
+
+    private MovableClock(boolean movesEngines) {
+        this.movesEngines = movesEngines;
+    }
+
+    /** The bean also moves Camunda's clock. All engines of the JVM share that one, so the test must reset it. */
     @TestConfiguration(proxyBeanMethods = false)
     public static class AsPrimaryBean {
         @Bean
         @Primary
         MovableClock movableClock() {
-            return new MovableClock();
+            return new MovableClock(true);
         }
     }
 
     public void putForward(Duration by) {
         ahead = ahead.plus(by);
-        ClockUtil.offset(ahead.toMillis());
+        if (movesEngines) {
+            ClockUtil.offset(ahead.toMillis());
+        }
     }
 
     public void putRight() {

@@ -516,8 +516,7 @@ class NoticesIT {
     }
 
     private static void awaitMail(String to, String about) {
-        // each pause doubles a question's age, so after a late first notice the third one comes at 24 or 48 seconds
-        await().atMost(PATIENCE.multipliedBy(3)).until(() -> !mails(to, about).isEmpty());
+        await().atMost(PATIENCE).until(() -> !mails(to, about).isEmpty());
     }
 
     private void awaitNote(String run, String part) {
