@@ -1,6 +1,7 @@
 package io.quiesce.audit;
 
 import static io.quiesce.audit.LineText.fitted;
+import static io.quiesce.audit.LineText.shortened;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -69,17 +70,20 @@ public final class AuditRows {
                 event.details());
     }
 
-    /** Returns the event as it is stored: without secrets, and within the limits. */
+    /**
+     * Returns the event as it is stored: without secrets, and within the limits. Names are not masked, or a password
+     * that equals one would hide for ever who did something, and where.
+     */
     static AuditEvent fit(AuditEvent event) {
         Map<String, String> details = fitted(event.details());
         return new AuditEvent(
                 event.kind(),
-                fitted(event.person(), MAX_NAME_BYTES),
-                fitted(event.secondPerson(), MAX_NAME_BYTES),
-                fitted(event.cluster(), MAX_NAME_BYTES),
-                fitted(event.node(), MAX_NAME_BYTES),
-                fitted(event.runId(), MAX_RUN_BYTES),
-                fitted(event.runbook(), MAX_NAME_BYTES),
+                shortened(event.person(), MAX_NAME_BYTES),
+                shortened(event.secondPerson(), MAX_NAME_BYTES),
+                shortened(event.cluster(), MAX_NAME_BYTES),
+                shortened(event.node(), MAX_NAME_BYTES),
+                shortened(event.runId(), MAX_RUN_BYTES),
+                shortened(event.runbook(), MAX_NAME_BYTES),
                 fitted(event.comment(), MAX_COMMENT_BYTES),
                 event.forced(),
                 fitted(event.text(), MAX_TEXT_BYTES),

@@ -51,14 +51,18 @@ final class LineText {
         return point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE;
     }
 
-    /** Masks secrets, replaces what a database cannot store, and cuts the text to this many bytes of the line. */
+    /** Like {@link #shortened}, and masks secrets. */
     static String fitted(String text, int maxBytes) {
+        return shortened(SecretMask.KNOWN.hide(text), maxBytes);
+    }
+
+    /** Replaces what a database cannot store, and cuts the text to this many bytes of the line. */
+    static String shortened(String text, int maxBytes) {
         StringBuilder kept = new StringBuilder();
         int bytes = 0;
         int lengthBeforeCut = 0;
-        String masked = SecretMask.KNOWN.hide(text);
-        for (int at = 0; at < masked.length(); at = masked.offsetByCodePoints(at, 1)) {
-            int point = masked.codePointAt(at);
+        for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
+            int point = text.codePointAt(at);
             String one = Character.toString(point == 0 || isSurrogate(point) ? 0xFFFD : point);
             bytes += bytes(one);
             if (bytes > maxBytes) {

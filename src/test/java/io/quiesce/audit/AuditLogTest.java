@@ -115,8 +115,9 @@ class AuditLogTest {
         SecretMask.KNOWN.add("zqauditsecret");
         for (String odd : List.of("x", "\0", "\ud83d", "😀", "\u0001", "\r\n", "\"", "zqauditsecret ")) {
             String text = odd.repeat(5000);
+            String name = text.replace("zq", "");
             AuditEvent event = new AuditEvent(
-                    AuditKind.AUTHORIZATION_CHANGED, text, text, text, text, text, text, text, false, text, Map.of());
+                    AuditKind.AUTHORIZATION_CHANGED, name, name, name, name, name, name, text, false, text, Map.of());
             for (int i = 0; i < 5; i++) {
                 event = event.with(i + text, text);
             }
@@ -132,6 +133,27 @@ class AuditLogTest {
                     assertThat(Json.readTree("a line", line).path("comment").asText())
                             .endsWith("…");
                 });
+    }
+
+    /** Such as the user calvin, while a BMC has that default password. */
+    @Test
+    void aNameThatEqualsASecretStillSaysWhoAndWhere() {
+        String name = "zqcalvin";
+        SecretMask.KNOWN.add(name);
+
+        audit.recordAtOnce(
+                new AuditEvent(AuditKind.REFUSED, name, name, name, name, name, name, name, false, name, Map.of()));
+
+        AuditEntry entry = entries().get(0);
+        assertThat(List.of(
+                        entry.person(),
+                        entry.secondPerson(),
+                        entry.cluster(),
+                        entry.node(),
+                        entry.runId(),
+                        entry.runbook()))
+                .containsOnly(name);
+        assertThat(List.of(entry.text(), entry.comment())).containsOnly(SecretMask.MASKED);
     }
 
     @Test
