@@ -49,11 +49,14 @@ record RotatingFile(Path path, long maxBytes, int kept) {
         }
     }
 
+    /** Stops at the first free name, so that repeated attempts do not push the old files out. */
     private void rotate() throws IOException {
-        for (int age = kept - 1; age >= 0; age--) {
-            if (Files.exists(aged(age))) {
-                Files.move(aged(age), aged(age + 1), StandardCopyOption.REPLACE_EXISTING);
-            }
+        int free = 1;
+        while (free < kept && Files.exists(aged(free))) {
+            free++;
+        }
+        for (int age = free; age > 0; age--) {
+            Files.move(aged(age - 1), aged(age), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

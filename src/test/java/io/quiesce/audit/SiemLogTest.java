@@ -34,6 +34,20 @@ class SiemLogTest {
         assertThat(Files.getPosixFilePermissions(file.path())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
+    /** A file that cannot be renamed, such as an append-only one, leaves this gap at each attempt. */
+    @Test
+    void aRotationThatIsRepeatedLosesNoOldFile() throws IOException {
+        Files.writeString(folder.resolve("audit.log"), "3\n");
+        Files.writeString(folder.resolve("audit.log.2"), "2\n");
+        Files.writeString(folder.resolve("audit.log.3"), "1\n");
+
+        new RotatingFile(folder.resolve("audit.log"), 2, 3).append("4");
+
+        assertThat(folder.resolve("audit.log.3")).hasContent("1\n");
+        assertThat(folder.resolve("audit.log.2")).hasContent("2\n");
+        assertThat(folder.resolve("audit.log.1")).hasContent("3\n");
+    }
+
     @Test
     @ExtendWith(OutputCaptureExtension.class)
     void linesWaitUntilTheFileCanBeWritten(CapturedOutput log) throws IOException {
