@@ -126,6 +126,26 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
     }
 
     @Test
+    void anApprovalWithWarningsCountsAsAccepted() {
+        hosts.fault("db-1", Fault.CLOCK_SKEW);
+
+        start(SHUTDOWN).approve().endsAt("End_HostsAreOff");
+
+        AuditEntry approval = events(AuditKind.PLAN_APPROVED).get(0);
+        assertThat(approval.forced()).isTrue();
+        assertThat(approval.detail("accepted")).containsIgnoringCase("clock").endsWith(" db-1");
+    }
+
+    @Test
+    void aRefusedReportThatThePowerIsBackIsRecordedButNoRefusedRead() {
+        assertThat(new Desk(port, "auditor").delete("/power-failure?cluster=" + hosts.name()).status())
+                .isEqualTo(403);
+        assertThat(new Desk(port, "auditor").get("/api/v1/runs/none").status()).isEqualTo(404);
+
+        assertThat(whoDidWhat()).containsExactly("auditor refused");
+    }
+
+    @Test
     void aSkipAndAnAbortAreRecordedWithTheirReasons() {
         hosts.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
         hosts.fault("db-2", Fault.IGNORES_SHUTDOWN);
@@ -196,7 +216,12 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         Desk.Answer token = nora.post("/api/v1/tokens", Map.of("name", "laptop", "until", until));
         nora.post("/api/v1/tokens", Map.of("name", "other", "until", until, "owner", "admin"));
         nora.put(rest + "group/administrator/members/nora", Map.of());
-        admin.delete("/api/v1/tokens/" + token.body().findPath("id").asText());
+        String secret = token.body().findPath("secret").asText();
+        assertThat(new Desk(port, "nora", secret).delete(rest + "user/nora").status())
+                .isEqualTo(403);
+        String revoke = "/api/v1/tokens/" + token.body().findPath("id").asText();
+        new Desk(port, "approver").delete(revoke);
+        admin.delete(revoke);
         admin.delete(rest + "authorization/" + authorization);
         admin.delete(rest + "group/operator/members/nora");
         admin.delete(rest + "group/night");
@@ -212,6 +237,8 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
                         "nora token-issued",
                         "nora refused",
                         "nora refused",
+                        "nora refused",
+                        "approver refused",
                         "admin token-revoked",
                         "admin authorization-changed",
                         "admin membership-changed",

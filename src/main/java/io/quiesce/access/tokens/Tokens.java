@@ -120,8 +120,10 @@ public final class Tokens {
 
     /** @throws TokenRefused if the caller manages no such token */
     TokenEntry revoke(Caller caller, String id) {
-        Row row = rows.withId(id)
-                .filter(found -> caller.manages(found.owner()))
+        Optional<Row> found = rows.withId(id);
+        found.filter(token -> !caller.manages(token.owner()))
+                .ifPresent(token -> audit.recordAtOnce(event(AuditKind.REFUSED, caller, "Tried to revoke", token)));
+        Row row = found.filter(token -> caller.manages(token.owner()))
                 .orElseThrow(() -> new TokenRefused(HttpStatus.NOT_FOUND, "You have no token '%s'.".formatted(id)));
         transaction.executeWithoutResult(status -> {
             if (rows.revoke(id, caller.login(), clock.instant())) {

@@ -25,6 +25,8 @@ import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
 import io.quiesce.api.Routes;
 import io.quiesce.approval.ClusterRules;
+import io.quiesce.audit.AuditEvent;
+import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.ServiceAccounts;
 import jakarta.servlet.http.HttpServletRequest;
@@ -54,6 +56,7 @@ import org.springframework.security.config.annotation.web.configurers.SessionMan
 import org.springframework.security.config.http.SessionCreationPolicy;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.HttpStatusEntryPoint;
 import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
@@ -226,17 +229,12 @@ class AccessConfiguration {
 
     @Bean
     @Order(1)
-    SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines)
+    SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, AuditLog audit)
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/engine-rest/**"))
                 .exceptionHandling(
-                        refused -> refused.accessDeniedHandler(
-                                (request, response, why) -> AccessRefusal.write(
-                                        response,
-                                        HttpStatus.FORBIDDEN.value(),
-                                        "Forbidden",
-                                        "A token cannot change users, passwords, groups or rights. Log in with your password.")))
+                        refused -> refused.accessDeniedHandler(refuseToken(audit)))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(AccessConfiguration::changesLoginsByToken)
@@ -362,6 +360,15 @@ class AccessConfiguration {
                 && LOGINS.matches(request)
                 && TokenUse.of(SecurityContextHolder.getContext().getAuthentication())
                         .isPresent();
+    }
+
+    private static AccessDeniedHandler refuseToken(AuditLog audit) {
+        String why = "A token cannot change users, passwords, groups or rights. Log in with your password.";
+        return (request, response, denied) -> {
+            audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, request.getRemoteUser(), "Was refused: " + why)
+                    .with("request", request.getMethod() + " " + request.getRequestURI()));
+            AccessRefusal.write(response, HttpStatus.FORBIDDEN.value(), "Forbidden", why);
+        };
     }
 
     private static void answerNotFound(ExceptionHandlingConfigurer<HttpSecurity> refused) {

@@ -8,6 +8,7 @@ import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -43,10 +44,10 @@ final class RunRefusals {
         this.runs = runs;
     }
 
-    /** Records a refused POST as an attempt. Refused reads are not recorded. */
+    /** Records a refused POST or DELETE as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
     ResponseEntity<Refusal> refused(RunRefused refused, HttpServletRequest request, Visitor visitor) {
-        if (request.getMethod().equals("POST")) {
+        if (Set.of("POST", "DELETE").contains(request.getMethod())) {
             attempts.keep(runInPath(request), visitor.person(), refused.sentence());
         }
         return refusal(refused.status(), refused.sentence());
