@@ -9,10 +9,8 @@ import io.quiesce.transcript.decisions.DecisionEvents.DatedEvent;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
-import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.migration.BaseJavaMigration;
 import org.flywaydb.core.api.migration.Context;
-import org.flywaydb.core.api.migration.JavaMigration;
-import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.stereotype.Component;
@@ -22,26 +20,11 @@ import org.springframework.stereotype.Component;
  * Flyway runs it once, in one transaction, however many engines start.
  */
 @Component
-final class EventsOfEarlierRuns implements JavaMigration {
+final class EventsOfEarlierRuns extends BaseJavaMigration {
 
     @Override
-    public MigrationVersion getVersion() {
-        return MigrationVersion.fromVersion("56.1");
-    }
-
-    @Override
-    public String getDescription() {
-        return "events of earlier runs";
-    }
-
-    @Override
-    public @Nullable Integer getChecksum() {
-        return null;
-    }
-
-    @Override
-    public boolean canExecuteInTransaction() {
-        return true;
+    protected void init() {
+        extractVersionAndDescription("V56.1__events_of_earlier_runs", "V", false);
     }
 
     @Override

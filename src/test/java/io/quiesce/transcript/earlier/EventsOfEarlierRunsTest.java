@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.migration.JavaMigration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -102,6 +103,17 @@ class EventsOfEarlierRunsTest {
                 .containsOnly(tuple(true, THEN, "ovs"));
         assertThat(events.toString()).doesNotContain("host says");
         assertThat(upgrade()).isEqualTo(events);
+    }
+
+    /** Flyway refuses a database that has recorded other values. */
+    @Test
+    void theMigrationKeepsItsIdentity() {
+        JavaMigration migration = new EventsOfEarlierRuns();
+
+        assertThat(migration.getVersion()).hasToString("56.1");
+        assertThat(migration.getDescription()).isEqualTo("events of earlier runs");
+        assertThat(migration.getChecksum()).isNull();
+        assertThat(migration.canExecuteInTransaction()).isTrue();
     }
 
     @Test
