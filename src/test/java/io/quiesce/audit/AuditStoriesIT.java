@@ -138,7 +138,9 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
 
     @Test
     void aRefusedReportThatThePowerIsBackIsRecordedButNoRefusedRead() {
-        assertThat(new Desk(port, "auditor").delete("/power-failure?cluster=" + hosts.name()).status())
+        assertThat(new Desk(port, "auditor")
+                        .delete("/power-failure?cluster=" + hosts.name())
+                        .status())
                 .isEqualTo(403);
         assertThat(new Desk(port, "auditor").get("/api/v1/runs/none").status()).isEqualTo(404);
 

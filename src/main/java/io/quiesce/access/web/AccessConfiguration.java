@@ -229,12 +229,12 @@ class AccessConfiguration {
 
     @Bean
     @Order(1)
-    SecurityFilterChain rest(HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, AuditLog audit)
+    SecurityFilterChain rest(
+            HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, AuditLog audit)
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/engine-rest/**"))
-                .exceptionHandling(
-                        refused -> refused.accessDeniedHandler(refuseToken(audit)))
+                .exceptionHandling(refused -> refused.accessDeniedHandler(refuseToken(audit)))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(AccessConfiguration::changesLoginsByToken)
