@@ -2,7 +2,7 @@ package io.quiesce.lease;
 
 import io.quiesce.plan.TimeFormat;
 
-/** Another run holds the cluster. The message is for the person who tried to start a run. */
+/** Another run has locked the cluster. The message is for the person who tried to start a run. */
 public final class LeaseHeld extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class LeaseHeld extends RuntimeException {
     }
 
     private LeaseHeld(Lease held, String name, String advice) {
-        super("Cluster %s is held by the run '%s' (%s), which %s started on %s. %s"
+        super("Cluster %s is locked by the run '%s' (%s), which %s started on %s. %s"
                 .formatted(held.cluster(), name, held.runId(), held.person(), TimeFormat.text(held.takenAt()), advice));
     }
 
@@ -26,11 +26,12 @@ public final class LeaseHeld extends RuntimeException {
     }
 
     static LeaseHeld notLent(String cluster, String parentId) {
-        return new LeaseHeld(cluster, "is not held by the series %s, or that series was stopped.".formatted(parentId));
+        return new LeaseHeld(
+                cluster, "is not locked by the series %s, or that series was stopped.".formatted(parentId));
     }
 
     LeaseHeld(String cluster) {
-        this(cluster, "was taken by another run at this very moment. Look who holds it and try again.");
+        this(cluster, "was locked by another run at this very moment. Look at that run, and try again.");
     }
 
     private LeaseHeld(String cluster, String what) {

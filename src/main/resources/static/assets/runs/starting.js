@@ -22,5 +22,5 @@ export async function startAfterEnd(source, button) {
     }
     await new Promise(resolve => { setTimeout(resolve, POLL_MILLIS); });
   }
-  throw new Error(`The plan is rejected, but its run still holds the cluster. "${button.label}" was not started.`);
+  throw new Error(`The plan is rejected, but its run still holds the cluster lock. "${button.label}" was not started.`);
 }

@@ -73,7 +73,7 @@ class SiteStoriesIT extends SiteStory {
         String other = Run.start(port, "open-vstorage-shutdown", Map.of("cluster", "ovs", "reason", "other work"))
                 .id();
 
-        assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("Cluster ovs is held", other);
+        assertThat(tryToStart(SHUTDOWN, Map.of()).message()).contains("Cluster ovs is locked", other);
         assertThat(operator.post(Routes.RUNS, new StartRequest(SHUTDOWN, "campus", Map.of("reason", "work"), null))
                         .status())
                 .isEqualTo(409);
