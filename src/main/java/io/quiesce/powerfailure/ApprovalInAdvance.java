@@ -50,9 +50,12 @@ final class ApprovalInAdvance implements StandingApproval {
         return judge(runId) instanceof Covered covered ? Optional.of(covered.grant()) : Optional.empty();
     }
 
+    /** Ignores the age of the report: the first tiers of a site may take longer than it stays fresh. */
     @Override
-    public boolean isOfTwoPeople() {
-        return true;
+    public boolean isOfTwoPeople(String runId, String person) {
+        return runs.lockOutage(runId).stream()
+                .flatMap(outage -> approvals.of(outage.cluster(), outage.failedAt()).stream())
+                .anyMatch(approval -> person.equals(approval.approvedBy()));
     }
 
     /** Reports about the power, and a withdrawal, wait until the caller's transaction ends. */

@@ -4,6 +4,7 @@ import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.SamePerson;
 import io.quiesce.lease.Leases;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.IdentityService;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -44,12 +45,21 @@ final class SecondApprover {
         return starter(runId).flatMap(starter -> starter.refusal(person, same));
     }
 
-    /** Like {@link #whyNot}, in the transaction of an approval. What two people have approved needs no third. */
+    /** Like {@link #whyNot}, in the transaction of an answer. What two people have approved needs no third. */
     Optional<String> refusal(String runId, Respondent person) {
-        return whyNot(runId, person).filter(any -> standing.stream()
-                .filter(StandingApproval::isOfTwoPeople)
+        return whyNot(runId, person).filter(any -> ofTwoPeople(runId, person)
                 .flatMap(approval -> approval.covering(runId).stream())
                 .noneMatch(grant -> grant.person().equals(person.name())));
+    }
+
+    /** Whether the rule accepts this person's standing approval, which is known to cover the run's plan. */
+    boolean acceptsGrant(String runId, Respondent person) {
+        return whyNot(runId, person).isEmpty()
+                || ofTwoPeople(runId, person).findAny().isPresent();
+    }
+
+    private Stream<StandingApproval> ofTwoPeople(String runId, Respondent person) {
+        return standing.stream().filter(approval -> approval.isOfTwoPeople(runId, person.name()));
     }
 
     private Optional<RunStarter> starter(String runId) {

@@ -8,8 +8,8 @@ public interface StandingApproval {
     /** Returns empty unless the run's current plan is covered. Runs in the transaction that reaches the approval. */
     Optional<Grant> covering(String runId);
 
-    /** Whether two people stand behind each grant, whoever has started the run. */
-    default boolean isOfTwoPeople() {
+    /** Whether this person and another have approved the run or its parent together, whoever has started it. */
+    default boolean isOfTwoPeople(String runId, String person) {
         return false;
     }
 

@@ -92,7 +92,7 @@ public final class StandingApprovals {
                         .ofRun(runId)
                         .refusal(ClusterRight.ANSWER, person.groups())
                         .isEmpty()
-                && secondApprover.refusal(runId, person).isEmpty();
+                && secondApprover.acceptsGrant(runId, person);
     }
 
     /** An editor may keep the approval for certain people. A task that names them by an expression opens. */

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.release;
 
 import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.Starter;
+import io.quiesce.inventory.Stack;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.RunbookContent;
 import io.quiesce.runbooks.questions.Respondent;
@@ -64,7 +65,7 @@ public final class RunbookVersions {
 
     /**
      * Starts a run that no person has chosen, under the current login, and returns its id. On a cluster that needs a
-     * second person it takes the newest version that needs no release: an edit must not stop a shutdown on batteries.
+     * second person it takes the newest version that the rule allows: an edit must not stop a shutdown on batteries.
      */
     public String start(String runbook, Map<String, Object> variables) {
         RuntimeService runtime = engine.getObject().getRuntimeService();
@@ -79,9 +80,19 @@ public final class RunbookVersions {
         return rules.of(cluster).secondPerson()
                 ? newestFirst(runbook).stream()
                         .map(ProcessDefinition::getId)
-                        .filter(id -> standing(id) != Standing.UNRELEASED)
+                        .filter(id -> isAllowed(runbook, id))
                         .findFirst()
                 : Optional.empty();
+    }
+
+    /** Such a run reports a state or makes a plan. An edit that has dropped the approval is refused even if released. */
+    private boolean isAllowed(String runbook, String definitionId) {
+        return switch (standing(definitionId)) {
+            case SHIPPED -> true;
+            case RELEASED ->
+                runbook.endsWith(Stack.STATUS) || drawn(definitionId).outline().hasApproval();
+            case UNRELEASED -> false;
+        };
     }
 
     public String digest(String definitionId) {

@@ -62,9 +62,12 @@ final class SecondPersonGuard implements ActGuard {
         if (outline.hasApproval()) {
             return new RunStarter(starter).whyNobody();
         }
-        boolean changes = outline.acts().stream()
+        return changesHosts(outline) ? unapproved(version, cluster) : Optional.empty();
+    }
+
+    static boolean changesHosts(Outline outline) {
+        return outline.acts().stream()
                 .anyMatch(act -> !act.bean().equals(CLEAN_UP) && SharedSteps.kindOf(act) == StepKind.change);
-        return changes ? unapproved(version, cluster) : Optional.empty();
     }
 
     private Optional<String> unreleased(String version, String cluster) {

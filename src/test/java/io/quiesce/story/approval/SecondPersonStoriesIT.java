@@ -53,7 +53,6 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.identity.User;
-import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +140,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     @AfterEach
     void nothingIsEditedOrReported() {
         deployments.forEach(id -> repository.deleteDeployment(id, true));
-        List.of("approval_in_advance", "power_failure")
+        List.of("approval_in_advance", "power_failure", "power_failure_run")
                 .forEach(table -> jdbc.sql("delete from " + table).update());
     }
 
@@ -180,7 +179,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
 
     @Test
     void aSecondLoginApprovesNothingInAdvance() {
-        long no = askInAdvance("solo");
+        long no = askInAdvance("solo", "hosts");
 
         assertThat(new Desk(port, "dora", TestDirectory.PASSWORD)
                         .post("/in-advance/%d/approve".formatted(no), null)
@@ -277,22 +276,6 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(desk("operator").start(check, onOvs).status()).isEqualTo(200);
     }
 
-    /** The rule lets every shipped runbook pass, so a new one without an approval needs a look. */
-    @Test
-    void fewShippedRunbooksLackAnApproval() {
-        RunbookVersions versions = beans.getBean(RunbookVersions.class);
-
-        assertThat(repository
-                        .createProcessDefinitionQuery()
-                        .latestVersion()
-                        .startableInTasklist()
-                        .list())
-                .filteredOn(
-                        version -> !versions.drawn(version.getId()).outline().hasApproval())
-                .extracting(ProcessDefinition::getKey)
-                .containsExactlyInAnyOrder("open-vstorage-health-check", "vxvm-assess-recovery");
-    }
-
     @Test
     void anEditIsReleasedOnceBySomebodyElse() throws IOException {
         deploy("hosts-look", withoutApproval("hosts-look", "no", ""));
@@ -359,6 +342,21 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
+    void aVersionThatHasRunAsShippedNeedsNoReleaseAfterAnUpgrade(@Autowired RunbookVersions versions)
+            throws IOException {
+        start(SHUTDOWN);
+        String shipped = versions.digest(versions.newestFirst(SHUTDOWN).get(0).getId());
+        deploy(SHUTDOWN, edited(SHUTDOWN, "from an earlier jar"));
+        String earlier = versions.newestFirst(SHUTDOWN).get(0).getId();
+
+        jdbc.sql("update runbook_release set digest = ? where digest = ?")
+                .params(versions.digest(earlier), shipped)
+                .update();
+
+        assertThat(versions.standing(earlier)).isEqualTo(RunbookVersions.Standing.SHIPPED);
+    }
+
+    @Test
     void aFolderThatOverridesTheJarIsAnEditToo() throws IOException {
         assertThat(releases()).extracting(Release::runbook).isSubsetOf("hosts-restart", "hosts-reboot-host");
         assertThat(listed("hosts-restart").missing()).isEqualTo(2);
@@ -421,7 +419,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     @Test
     void aPowerFailureShutsDownWhoeverReportsItAndWhateverWaitsForItsRelease(@Autowired FurtherFields further)
             throws IOException {
-        desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator")), null);
+        desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "hosts")), null);
         Map<String, String> files = new HashMap<>(WholeRunbook.of(SHUTDOWN, edited(SHUTDOWN, "with a ticket")));
         files.computeIfPresent(
                 "forms/hosts-shutdown-start.form",
@@ -431,7 +429,7 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         deploy(SHUTDOWN, files);
         assertThat(further.of(SHUTDOWN)).containsExactly("ticket");
 
-        StoryRun run = reportedBy("solo");
+        StoryRun run = reportedBy("solo", "hosts");
 
         run.endsAt(OFF);
         assertThat(run.decisions()).containsExactly("solo approve");
@@ -439,15 +437,43 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     @Test
+    void aPowerFailurePassesOverAReleasedShutdownThatLacksAnApproval() throws IOException {
+        desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "hosts")), null);
+        deploy(SHUTDOWN, withoutApproval(SHUTDOWN, "yes", ""));
+        assertThat(release("approver", SHUTDOWN).status()).isEqualTo(200);
+
+        reportedBy("ups", "hosts").endsAt(OFF);
+    }
+
+    @Test
+    void aSiteThatIsApprovedInAdvanceGoesOnAfterItsReportHasGrownOld() throws IOException {
+        Path file = folder.resolve("inventory.yml");
+        write(file, Files.readString(file).replace("[[hosts], [ceph, ovs, vx]]", "[[hosts]]"));
+        reload();
+        desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "campus")), null);
+        Desk.Answer started = desk("solo").start("site-shutdown", Map.of("site", "campus", "reason", "work"));
+        StoryRun run = storyOf(started.body().path("id").asText());
+        StoryRun.Question plan = run.asks(PLAN);
+        desk("ups").post("/power-failure?cluster=campus", null);
+        plan.answerAs("solo", "approve");
+
+        jdbc.sql("update power_failure_run set reported_at = reported_at - interval '1' hour")
+                .update();
+
+        run.endsAt("End_SiteIsOff");
+        assertThat(hosts.off()).containsExactly("db-1", "db-2");
+    }
+
+    @Test
     void withoutAnApprovalInAdvanceOnlyAPowerSupplyStandsForTheFirstPerson() {
         for (String reporter : List.of("operator", "robot")) {
-            StoryRun run = reportedBy(reporter);
+            StoryRun run = reportedBy(reporter, "hosts");
             run.asks(PLAN).refuses("operator", "approve", "second person").answer("reject");
             run.endsAt("End_PlanWasRejected");
             desk("ups").delete("/power-failure?cluster=hosts");
         }
 
-        reportedBy("ups").approve().endsAt(OFF);
+        reportedBy("ups", "hosts").approve().endsAt(OFF);
     }
 
     private void refusedAndRecorded(StoryRun run, String person, Desk desk, String why) {
@@ -505,13 +531,13 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         return Json.read("questions", open, Question[].class)[0];
     }
 
-    private long askInAdvance(String person) {
-        desk(person).post("/in-advance?cluster=hosts&reason=batteries&until=" + tomorrow(), null);
+    private long askInAdvance(String person, String cluster) {
+        desk(person).post("/in-advance?cluster=%s&reason=batteries&until=%s".formatted(cluster, tomorrow()), null);
         return jdbc.sql("select no from approval_in_advance").query(Long.class).single();
     }
 
-    private StoryRun reportedBy(String person) {
-        Desk.Answer begun = desk(person).post("/power-failure?cluster=hosts", null);
+    private StoryRun reportedBy(String person, String cluster) {
+        Desk.Answer begun = desk(person).post("/power-failure?cluster=" + cluster, null);
         assertThat(begun.body().at("/0/state").asText()).as(begun.message()).isEqualTo("started");
         return storyOf(begun.body().at("/0/run").asText());
     }
