@@ -52,6 +52,7 @@ class PlanInBrowserIT extends DrawnScenarioIT {
         new Tasklist(browser.driver(), port).open("Approve plan");
         seesTheEdit();
         pages.sees(By.cssSelector("[data-plan-of]"), "You approve the plan above");
+        pages.sees(By.cssSelector(".form-pane [data-plan-of]"), "may answer.");
 
         run.decide("operator", "Task_ApprovePlan", "reject");
         assertThat(run.end()).isEqualTo("End_PlanWasRejected");

@@ -1,6 +1,6 @@
-// Shows the stored plan above the form of an approval, in the tab "Form". An editor supplies that form, so it may show
-// another plan or none; the shipped form shows the stored plan itself. Tasklist has no plugin point there, so this watches
-// the page.
+// Says above the form of a task, in the tab "Form", who may answer: Tasklist also lists tasks that the approval rules keep
+// for others. Shows the stored plan of an approval too. An editor supplies that form, so it may show another plan or none;
+// the shipped form shows the stored plan itself. Tasklist has no plugin point there, so this watches the page.
 
 import { element } from '../../../../../assets/runs/elements.js';
 import { planWithHeading } from '../../../../../assets/runs/plan.js';
@@ -8,20 +8,29 @@ import { fetchJson, RETRY_MILLIS, RunSource, urlOf } from '../../../../../assets
 
 const selectedTask = () => new URLSearchParams(location.hash.split('?')[1]).get('task');
 
-async function planOf(task) {
+async function questionOf(task) {
   const { run } = await fetchJson(urlOf(`runs/of-task/${encodeURIComponent(task)}`));
   const source = new RunSource(run);
-  const plan = (await fetchJson(source.address('questions'))).find(question => question.task === task)?.plan;
-  return plan && { ...plan, live: await source.live({ commands: 0 }) };
+  const question = (await fetchJson(source.address('questions'))).find(each => each.task === task);
+  return { question, live: question?.plan && await source.live({ commands: 0 }) };
+}
+
+function whoMayAnswer({ who, whyNot, mayAnswer }) {
+  const text = [who, whyNot].filter(Boolean).join(' ');
+  return text ? [element('p', { class: mayAnswer ? 'text-muted' : 'alert alert-warning', text })] : [];
+}
+
+function storedPlan({ plan }, live) {
+  const caution = 'The form below comes from the runbook. You approve the plan above, whatever the form says.';
+  return plan && !plan.repeatedByForm
+    ? [planWithHeading(plan.view, live, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
+    : [];
 }
 
 async function fill(panel, task) {
   try {
-    const plan = await planOf(task);
-    const caution = 'The form below comes from the runbook. You approve the plan above, whatever the form says.';
-    panel.replaceChildren(...(plan && !plan.repeatedByForm
-      ? [planWithHeading(plan.view, plan.live, urlOf(plan.whole.slice(1)), 'h2'), element('p', {}, element('strong', { text: caution }))]
-      : []));
+    const { question, live } = await questionOf(task);
+    panel.replaceChildren(...(question ? [...whoMayAnswer(question), ...storedPlan(question, live)] : []));
   } catch (error) {
     // 404: the task belongs to no run.
     if (error.status !== 404) {
