@@ -8,6 +8,7 @@ import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.HoldRequests;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.visitor.Visitor;
+import java.util.List;
 import java.util.SortedMap;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -34,7 +35,7 @@ final class HoldPages {
     @GetMapping("/holds")
     String show(Model model, Visitor visitor) {
         SortedMap<String, Hold> held = holds.all();
-        model.addAttribute("holds", held.values());
+        model.addAttribute("holds", List.copyOf(held.values()));
         model.addAttribute(
                 "clusters",
                 inventory.clusters().stream()

@@ -1,5 +1,6 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.approval.Holds;
 import io.quiesce.plan.Remedy;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.NextRunStarter;
@@ -37,6 +38,7 @@ final class StartPage {
     private final NextRunStarter starter;
     private final ReleaseDesk releases;
     private final ClusterPrivileges privileges;
+    private final Holds holds;
 
     StartPage(
             StartableRunbooks startable,
@@ -44,13 +46,15 @@ final class StartPage {
             StartFormReader forms,
             NextRunStarter starter,
             ReleaseDesk releases,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges,
+            Holds holds) {
         this.startable = startable;
         this.buttons = buttons;
         this.forms = forms;
         this.starter = starter;
         this.releases = releases;
         this.privileges = privileges;
+        this.holds = holds;
     }
 
     @GetMapping("/start/{key}")
@@ -97,8 +101,15 @@ final class StartPage {
 
     private ModelAndView page(StartableRunbook runbook, StartForm form) {
         return new ModelAndView(
-                "start",
-                Map.of("runbook", runbook, "form", form, "rule", releases.beforeStart(runbook.key(), form.cluster())));
+                        "start",
+                        Map.of(
+                                "runbook",
+                                runbook,
+                                "form",
+                                form,
+                                "rule",
+                                releases.beforeStart(runbook.key(), form.cluster())))
+                .addObject("hold", holds.all().get(form.cluster()));
     }
 
     /** Both names are known ones by now, and need no escaping. */
