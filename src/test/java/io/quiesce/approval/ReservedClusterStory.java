@@ -33,7 +33,9 @@ abstract class ReservedClusterStory extends SeriesStory<ScriptedCluster> {
     /** Each group has the name of its key. */
     static final String RULES = "{ start: [start], answer: [answer], abort: [abort] }";
 
-    private static final Path FILE = Path.of("target/reserved-cluster.yml");
+    /** The stories rewrite it, and their classes may run in different JVMs at once. */
+    private static final Path FILE = Path.of(
+            "target/reserved-cluster-%d.yml".formatted(ProcessHandle.current().pid()));
 
     @Autowired
     IdentityService identities;
