@@ -253,7 +253,7 @@ class PackageRulesTest {
                         "it does the same for every diagram, so it knows no step"),
                 new Knowledge(
                         "notifications",
-                        List.of("plan", "runbooks.files", "transcript", "execution"),
+                        List.of("approval", "inventory", "plan", "runbooks.files", "transcript", "execution"),
                         List.of(
                                 "org.camunda.bpm.engine..",
                                 "org.camunda.bpm.model..",

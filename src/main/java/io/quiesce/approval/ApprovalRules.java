@@ -68,6 +68,14 @@ public record ApprovalRules(boolean secondPerson, List<Reservation> reservations
         return "Any %s%s may answer.".formatted(String.join(" or ", candidates), members);
     }
 
+    /** Returns each group that a reservation of this right names; empty if the right is left to the roles. */
+    public List<String> groupsOf(ClusterRight right) {
+        return reservationsOf(right)
+                .flatMap(reservation -> reservation.groups().stream())
+                .distinct()
+                .toList();
+    }
+
     private Stream<Reservation> reservationsOf(ClusterRight right) {
         return reservations.stream().filter(reservation -> reservation.right() == right);
     }

@@ -1,5 +1,7 @@
 package io.quiesce.notifications;
 
+import io.quiesce.approval.ClusterRules;
+import io.quiesce.inventory.ClusterRight;
 import io.quiesce.notifications.channels.HomeAddress;
 import io.quiesce.notifications.channels.Receivers;
 import io.quiesce.notifications.message.Notice;
@@ -18,14 +20,23 @@ public final class Appeal {
     private final Outbox outbox;
     private final Receivers receivers;
     private final HomeAddress home;
+    private final ClusterRules rules;
     private final Clock clock;
 
-    Appeal(MatterRows rows, Matters matters, Outbox outbox, Receivers receivers, HomeAddress home, Clock clock) {
+    Appeal(
+            MatterRows rows,
+            Matters matters,
+            Outbox outbox,
+            Receivers receivers,
+            HomeAddress home,
+            ClusterRules rules,
+            Clock clock) {
         this.rows = rows;
         this.matters = matters;
         this.outbox = outbox;
         this.receivers = receivers;
         this.home = home;
+        this.rules = rules;
         this.clock = clock;
     }
 
@@ -38,14 +49,21 @@ public final class Appeal {
      * Queues the message. {@link Delivery} sends it shortly afterwards.
      *
      * @param subject the unique key of the question, at most 64 characters
+     * @param group the role that may answer, which the groups of the clusters narrow
      * @param question one sentence that does not name the cluster
      * @param page the page on which people answer, such as {@code runs}
      */
-    public void ask(String subject, String group, String cluster, String question, String detail, String page) {
+    public void ask(String subject, String group, List<String> clusters, String question, String detail, String page) {
         Instant now = Instant.now(clock);
         Matter matter = rows.recordAppeal(subject, now);
-        Notice notice = Notice.appeal(subject, cluster, question, detail, List.of(group), now, home.ofPage(page));
-        outbox.queue(matter, List.of(group), notice);
+        List<String> ofClusters = clusters.stream()
+                .flatMap(cluster -> rules.of(cluster).groupsOf(ClusterRight.ANSWER).stream())
+                .distinct()
+                .toList();
+        List<String> mayAnswer = ofClusters.isEmpty() ? List.of(group) : ofClusters;
+        Notice notice = Notice.appeal(
+                subject, String.join(", ", clusters), question, detail, mayAnswer, now, home.ofPage(page));
+        outbox.queue(matter, receivers.toAsk(ofClusters, List.of(group)), notice);
     }
 
     /** Queues news for those of the groups that have an address, unless this subject was told before. */

@@ -1,5 +1,7 @@
 package io.quiesce.notifications;
 
+import io.quiesce.approval.ClusterRules;
+import io.quiesce.inventory.ClusterRight;
 import io.quiesce.notifications.MatterRows.StuckCause;
 import io.quiesce.notifications.MatterRows.UnansweredTask;
 import io.quiesce.notifications.channels.HomeAddress;
@@ -30,13 +32,21 @@ final class MatterNotices {
     private final Receivers receivers;
     private final RunWordings runs;
     private final HomeAddress home;
+    private final ClusterRules rules;
 
-    MatterNotices(MatterRows rows, NoticeRows notices, Receivers receivers, RunWordings runs, HomeAddress home) {
+    MatterNotices(
+            MatterRows rows,
+            NoticeRows notices,
+            Receivers receivers,
+            RunWordings runs,
+            HomeAddress home,
+            ClusterRules rules) {
         this.rows = rows;
         this.notices = notices;
         this.receivers = receivers;
         this.runs = runs;
         this.home = home;
+        this.rules = rules;
     }
 
     /** A notice, and the groups that it is for. */
@@ -58,20 +68,24 @@ final class MatterNotices {
 
     private Addressed question(Matter matter, RunWording run, UnansweredTask question, Instant now) {
         List<String> groups = rows.candidateGroups(matter.subject());
-        List<String> mayAnswer = new ArrayList<>(groups);
+        List<String> ofCluster = rules.of(run.cluster()).groupsOf(ClusterRight.ANSWER);
+        List<String> mayAnswer = new ArrayList<>(ofCluster.isEmpty() ? groups : ofCluster);
         mayAnswer.addAll(rows.candidatePeople(matter.subject()));
         NoticeQuestion asked = runs.question(matter.subject(), question.name(), run.cluster());
         Notice notice = notice(
                 matter, run, question.name(), asked.sentence(), asked.detail(), mayAnswer, question.takenBy(), now);
-        return new Addressed(notice, withDeputies(matter, groups.isEmpty() ? List.of(OPERATOR) : groups));
+        List<String> roles = groups.isEmpty() ? List.of(OPERATOR) : groups;
+        return new Addressed(notice, withDeputies(matter, receivers.toAsk(ofCluster, roles)));
     }
 
     private Addressed stuck(Matter matter, RunWording run, StuckCause cause, Instant now) {
         String step = cause.diagram()
                 .map(diagram -> runs.step(diagram, cause.activity()))
                 .orElse(cause.activity());
-        Notice notice = notice(matter, run, step, "", cause.problem(), List.of(OPERATOR), "", now);
-        return new Addressed(notice, withDeputies(matter, List.of(OPERATOR)));
+        List<String> ofCluster = rules.of(run.cluster()).groupsOf(ClusterRight.ABORT);
+        List<String> mayRetry = ofCluster.isEmpty() ? List.of(OPERATOR) : ofCluster;
+        Notice notice = notice(matter, run, step, "", cause.problem(), mayRetry, "", now);
+        return new Addressed(notice, withDeputies(matter, receivers.toAsk(ofCluster, List.of(OPERATOR))));
     }
 
     /** The end of a run goes to the operators and to every group that was sent a notice about the run. */

@@ -1,7 +1,8 @@
 /**
  * Tells people by mail and by webhook that a run needs them, is stuck, or has ended.
  *
- * <p>This package may know the engine, JDBC, {@code execution}, {@code transcript}, {@code plan} and {@code runbooks.files}.
+ * <p>This package may know the engine, JDBC, {@code approval}, {@code inventory}, {@code execution},
+ * {@code transcript}, {@code plan} and {@code runbooks.files}.
  * It gets the names of runs through {@link io.quiesce.notifications.message.RunWordings}, so that notices and pages use the same words.
  *
  * <ul>

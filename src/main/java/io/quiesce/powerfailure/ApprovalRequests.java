@@ -47,7 +47,7 @@ public final class ApprovalRequests {
             appeal.ask(
                     subject(no),
                     Approval.APPROVER,
-                    String.join(", ", clusters),
+                    clusters,
                     "Approve a shutdown for when the power fails?",
                     "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
                             .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),

@@ -26,6 +26,8 @@ import org.camunda.bpm.engine.authorization.Resources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 /** What groups and holds do to runs. {@link RoleTableIT} has the single requests. */
 @Tag("matrix")
@@ -109,6 +111,20 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
         assertThat(page(answerer(), "/in-advance")).contains("/approve\"", "/withdraw\"");
         assertThat(run.notes()).anyMatch(note -> note.startsWith("operator was refused"));
         assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aQuestionIsAddressedToTheGroupsThatMayAnswerIt(ApplicationContext beans) {
+        StoryRun run = started(SHUTDOWN);
+        run.asks(PLAN);
+
+        // no group has an address here, so nothing polls
+        Runnable poll = () -> ReflectionTestUtils.invokeMethod(beans.getBean("matters"), "poll");
+        poll.run();
+        time.pass(Duration.ofSeconds(1));
+        poll.run();
+
+        assertThat(run.notes()).anyMatch(note -> note.startsWith("Nobody told answer, approver, operator:"));
     }
 
     @Test
@@ -243,6 +259,8 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
                     .contains("hosts is on hold", "(overdue)", "&lt;b&gt;closing")
                     .doesNotContain("/start/hosts-", "Lift the hold");
         }
+        assertThat(page(member("operator", "start"), "/start/hosts-shutdown?cluster=hosts"))
+                .contains("hosts is on hold");
         StoryRun plan = storyOf(starts.planOnly(SHUTDOWN, WORK, Starter.SCHEDULE), "hosts");
         plan.endsAt("PlanReady");
         assertThat(page("auditor", "/runs/" + plan.id())).contains("hosts is on hold");

@@ -75,6 +75,8 @@ class ClusterRulesTest {
         assertThat(site.refusal(ANSWER, List.of("dc", "dba", "night"))).isEmpty();
         assertThat(site.refusal(ANSWER, List.of("dc", "dba"))).get().asString().endsWith("on b.");
         assertThat(site.refusal(ANSWER, List.of("dba", "web"))).get().asString().endsWith("on east.");
+        assertThat(site.groupsOf(ANSWER)).containsExactly("dc", "dba", "web", "night");
+        assertThat(site.groupsOf(START)).isEmpty();
         assertThat(site.whoMayAnswer(List.of("approver")))
                 .isEqualTo("Any approver in dc, and in dba, and in web or night may answer.");
     }

@@ -129,6 +129,16 @@ public final class Receivers {
                 .toList();
     }
 
+    /**
+     * Returns the groups to ask for something that a cluster may reserve for its own. Those replace the roles only if one
+     * of them has an address, so that a reservation never silences a question.
+     */
+    public List<String> toAsk(List<String> ofCluster, List<String> roles) {
+        return routes(ofCluster).isEmpty()
+                ? Stream.concat(ofCluster.stream(), roles.stream()).distinct().toList()
+                : ofCluster;
+    }
+
     /** Returns the groups that are also notified when the given groups do not answer. */
     public Set<String> deputies(Collection<String> names) {
         Set<String> deputies = new TreeSet<>();

@@ -52,6 +52,16 @@ public class ReceiversTest {
     }
 
     @Test
+    void theGroupsOfAClusterReplaceTheRolesOnlyIfOneOfThemHasAnAddress() {
+        Receivers receivers = receivers(Map.of("quiesce.notices.groups.storage.webhook", SECRET));
+        List<String> roles = List.of("operator");
+
+        assertThat(receivers.toAsk(List.of(), roles)).containsExactly("operator");
+        assertThat(receivers.toAsk(List.of("night", "storage"), roles)).containsExactly("night", "storage");
+        assertThat(receivers.toAsk(List.of("night"), roles)).containsExactly("night", "operator");
+    }
+
+    @Test
     void groupsThatShareAWebhookAreCalledOnce() {
         Receivers receivers = receivers(Map.of(
                 "quiesce.notices.from", "quiesce@example.org",
