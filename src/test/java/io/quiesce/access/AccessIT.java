@@ -131,6 +131,19 @@ class AccessIT extends WithDecideRunbook {
         }
 
         @Test
+        void anApplicationWithoutTheRightIsRefusedOnAPageWithTheBar() {
+            Browser browser = loggedIn("operator", "lab");
+
+            HttpResponse<String> cockpit = browser.get("/camunda/app/cockpit/default/");
+
+            assertStatus(403, cockpit);
+            assertThat(cockpit.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/html");
+            assertThat(cockpit.body())
+                    .contains("may use Cockpit", ">operator</a>", "href=\"/camunda/app/tasklist/default/\"");
+            assertStatus(200, browser.get("/camunda/app/tasklist/default/"));
+        }
+
+        @Test
         void offersNobodyToMakeTheFirstAdministrator() {
             Browser browser = Browser.anonymous(port);
             browser.get("/camunda/app/admin/default/");

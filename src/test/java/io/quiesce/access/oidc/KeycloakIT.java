@@ -112,7 +112,7 @@ class KeycloakIT {
         keycloak.change(HttpMethod.DELETE, "/it/users/jane/groups/admins", "");
         awaitTwoConfirmations();
         open("/camunda/app/admin/default/");
-        assertThat(see("body").getText()).contains("403");
+        assertThat(see("body").getText()).contains("may use Admin");
 
         keycloak.change(HttpMethod.PUT, "/it/users/jane", "{\"enabled\": false}");
         soon().until(() -> statusWith(token) == 401);
