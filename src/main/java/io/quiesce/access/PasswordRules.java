@@ -117,10 +117,9 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
                 if (entity.getRevision() == 0) {
                     refuse(identity().mayNotCreate(id), id, Permissions.CREATE, Resources.USER, null);
                 } else {
-                    boolean own = id.equals(caller.getUserId()) && !EngineRules.isAdministrator(caller);
                     Optional<String> why = identity()
                             .mayNotChange(id)
-                            .or(() -> own ? identity().needsAdministrator(user) : Optional.empty());
+                            .or(() -> isSelfService(id) ? identity().needsAdministrator(user) : Optional.empty());
                     refuse(why, id, Permissions.UPDATE, Resources.USER, id);
                 }
             }
@@ -141,11 +140,20 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
 
         @Override
         public void deleteUser(String user) {
+            if (isSelfService(user)) {
+                refuse(identity().mayNotDeleteOwnUser(), user, Permissions.DELETE, Resources.USER, user);
+            }
             commandExecutor.execute(oneTransaction -> {
                 beans.getBean(DirectoryAccounts.class).forget(user);
                 super.deleteUser(user);
                 return user;
             });
+        }
+
+        /** The engine gives everybody all rights on their own user. */
+        private boolean isSelfService(String user) {
+            Authentication caller = getCurrentAuthentication();
+            return caller != null && user.equals(caller.getUserId()) && !EngineRules.isAdministrator(caller);
         }
 
         private void refuseForDirectoryAccount(String user, Permission needed, String group) {

@@ -9,6 +9,8 @@ import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.audit.AuditEntry;
 import io.quiesce.basics.SamePerson;
 import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -72,13 +74,43 @@ class DirectoryAccountsIT extends WithDecideRunbook {
         assertThat(groupsOfDora()).containsExactlyInAnyOrder("operator", "approver");
 
         accounts.suspend(ISSUER, "1");
-        accounts.confirm(dora("ldap", "auditor"));
+        accounts.confirm(dora("ldap", "auditor"), Instant.now());
         assertThat(groupsOfDora()).containsExactly("auditor");
         assertThat(accounts.hasLapsed("dora")).isFalse();
 
-        accounts.withdraw("ldap", "1");
+        accounts.withdraw("ldap", "1", Instant.now());
         assertThat(groupsOfDora()).isEmpty();
         assertThat(accounts.hasLapsed("dora")).isTrue();
+    }
+
+    /** A provider that takes its people from LDAP notices a removal later, and then only refuses the token. */
+    @Test
+    void aPersonWhoIsDeletedFromLdapKeepsNoGroupOfASourceThatStopsConfirming() throws NotAdmitted {
+        accounts.admit(dora("ldap", "approver"));
+        accounts.admit(dora(ISSUER, "approver"));
+        int before = events("dora", "access-withdrawn").size();
+
+        accounts.withdraw("ldap", "1", Instant.now());
+        accounts.suspend(ISSUER, "1");
+        accounts.withdraw("ldap", "1", Instant.now());
+
+        assertThat(groupsOfDora()).isEmpty();
+        assertThat(events("dora", "access-withdrawn")).as("one for each source").hasSize(before + 2);
+    }
+
+    @Test
+    void anOldAnswerUndoesNoLoginUnlessTheClockWasWrong() throws NotAdmitted {
+        Instant asked = Instant.now().minusSeconds(1);
+        accounts.admit(dora("ldap", "operator"));
+
+        accounts.withdraw("ldap", "1", asked);
+        assertThat(groupsOfDora()).containsExactly("operator");
+
+        jdbc.sql("update directory_subject set confirmed_at = ? where user_id = 'dora'")
+                .param(OffsetDateTime.now().plusDays(1))
+                .update();
+        accounts.withdraw("ldap", "1", asked);
+        assertThat(groupsOfDora()).isEmpty();
     }
 
     @Test
@@ -92,7 +124,9 @@ class DirectoryAccountsIT extends WithDecideRunbook {
         assertStatus(400, admin.put(REST + "/group/approver/members/dora", ""));
         assertStatus(400, admin.delete(REST + "/group/operator/members/dora"));
         assertStatus(403, as("operator").put(REST + "/group/approver/members/dora", ""));
+        assertStatus(403, as("operator").delete(REST + "/user/dora"));
 
+        assertThat(accounts.isOne("dora")).isTrue();
         assertThat(groupsOfDora()).containsExactly("operator");
         assertThat(events("admin", "refused"))
                 .anySatisfy(event -> assertThat(event.details()).containsEntry("user", "dora"));
@@ -129,6 +163,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
             identities.clearAuthentication();
         }
         assertStatus(400, own("spare", "other@example.org"));
+        assertStatus(400, Browser.basic(port, "spare", PASSWORD).delete(REST + "/user/spare"));
         assertStatus(204, as("admin").put(REST + "/user/spare/profile", profile("spare", "other@example.org")));
     }
 

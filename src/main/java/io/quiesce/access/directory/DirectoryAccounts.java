@@ -44,7 +44,7 @@ public final class DirectoryAccounts {
     /** Admits a person who has proved who they are, and returns their user's id. Creates the user at the first login. */
     public String admit(DirectoryPerson person) throws NotAdmitted {
         Optional<Subject> known = rows.find(person.source(), person.subject());
-        known.ifPresent(subject -> update(subject.user(), person));
+        known.ifPresent(subject -> update(subject.user(), person, Instant.MAX));
         if (person.groups().isEmpty()) {
             throw new NotAdmitted(Reason.NO_GROUP, person.name());
         }
@@ -58,21 +58,25 @@ public final class DirectoryAccounts {
         }
     }
 
-    /** Renews the rights of a person who has logged in before. A person without groups is withdrawn. */
-    public void confirm(DirectoryPerson person) {
-        rows.find(person.source(), person.subject()).ifPresent(subject -> update(subject.user(), person));
+    /**
+     * Renews the rights of a person who has logged in before. A person without groups is withdrawn.
+     *
+     * @param asked when the source was asked; its answer does not undo a later login
+     */
+    public void confirm(DirectoryPerson person, Instant asked) {
+        rows.find(person.source(), person.subject()).ifPresent(subject -> update(subject.user(), person, asked));
     }
 
     /** The person is gone: the source's groups are removed, and all sessions and tokens end for good. */
-    public void withdraw(String source, String subject) {
+    public void withdraw(String source, String subject, Instant asked) {
         rows.find(source, subject)
-                .ifPresent(known ->
-                        update(known.user(), new DirectoryPerson(source, subject, known.name(), "", "", "", Set.of())));
+                .map(known -> new DirectoryPerson(source, subject, known.name(), "", "", "", Set.of()))
+                .ifPresent(gone -> confirm(gone, asked));
     }
 
     /** The source no longer confirms the person, and does not say why. The account lapses now, and keeps its groups. */
     public void suspend(String source, String subject) {
-        transactions.executeWithoutResult(tx -> rows.find(source, subject).ifPresent(known -> {
+        change(() -> rows.find(source, subject).ifPresent(known -> {
             rows.suspend(source, subject);
             audit.record(
                     AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, known.user(), "Is no longer confirmed by " + source));
@@ -106,31 +110,41 @@ public final class DirectoryAccounts {
         // users first: one that a parallel login has just created must not look like a local one
         List<String> ids = users.ids();
         String user = Subject.userFor(person, rows.all(), ids);
-        transactions.executeWithoutResult(tx -> {
+        change(() -> {
             if (rows.find(person.source(), person.subject()).isEmpty()) {
                 rows.insert(subject(user, person));
             }
-            update(user, person);
+            update(user, person, Instant.MAX);
         });
         return user;
     }
 
-    private void update(String user, DirectoryPerson person) {
-        transactions.executeWithoutResult(tx -> rows.lock(user).stream()
-                .filter(subject -> subject.isOf(person.source(), person.subject()))
-                .filter(subject ->
-                        !subject.groups().isEmpty() || !person.groups().isEmpty())
-                .findFirst()
-                .ifPresent(subject -> mirror(user, person)));
+    /** Parallel logins wait here, without a connection, and not for a row lock, on which H2 soon gives up. */
+    private synchronized void change(Runnable work) {
+        transactions.executeWithoutResult(tx -> work.run());
     }
 
-    private void mirror(String user, DirectoryPerson person) {
-        rows.update(subject(user, person));
-        if (person.groups().isEmpty()) {
-            users.endSessionsAndTokens(user);
-        } else {
+    private void update(String user, DirectoryPerson person, Instant asked) {
+        change(() -> rows.lock(user).stream()
+                .filter(subject -> subject.isOf(person.source(), person.subject()))
+                // a confirmation in the future stems from a wrong clock, and must not protect anybody
+                .filter(subject -> !subject.isConfirmedAfter(asked) || subject.isConfirmedAfter(clock.instant()))
+                .findFirst()
+                .ifPresent(before -> mirror(before, person)));
+    }
+
+    private void mirror(Subject before, DirectoryPerson person) {
+        String user = before.user();
+        if (!person.groups().isEmpty()) {
+            rows.update(subject(user, person));
             users.saveProfile(user, person);
+        } else if (!before.groups().isEmpty()) {
+            rows.update(subject(user, person));
+            users.endSessionsAndTokens(user);
+            audit.record(AuditEvent.of(
+                    AuditKind.ACCESS_WITHDRAWN, user, "Is deleted or in no mapped group in " + person.source()));
         }
+        // also if this source's answer is the same as before: another source may have stopped confirming the person
         Set<String> groups = rows.ofUser(user).stream()
                 .filter(this::isConfirmed)
                 .flatMap(subject -> subject.groups().stream())

@@ -54,9 +54,8 @@ final class EngineUsers {
         find(id).map(EngineUsers::withUnknownPassword).ifPresent(this::save);
     }
 
-    /** Returns the groups that the user had before. */
-    Set<String> setGroups(String id, Set<String> groups) {
-        return unchecked(() -> {
+    void setGroups(String id, Set<String> groups) {
+        unchecked(() -> {
             Set<String> before = identities.createGroupQuery().groupMember(id).list().stream()
                     .map(Group::getId)
                     .collect(Collectors.toSet());

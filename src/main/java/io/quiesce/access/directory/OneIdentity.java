@@ -56,10 +56,21 @@ public final class OneIdentity implements SamePerson {
     public Optional<String> needsAdministrator(User changed) {
         String before = users.mail(changed.getId());
         String after = Objects.toString(changed.getEmail(), "").strip();
-        return before.isEmpty() || before.equalsIgnoreCase(after) || rows.all().isEmpty()
+        return before.isEmpty() || before.equalsIgnoreCase(after) || !hasDirectoryAccounts()
                 ? Optional.empty()
                 : Optional.of(
                         "With single sign-on, the mail address tells who you are. Ask an administrator to change it.");
+    }
+
+    /** Returns why only an administrator may delete their own user, whose address would go with it. */
+    public Optional<String> mayNotDeleteOwnUser() {
+        return hasDirectoryAccounts()
+                ? Optional.of("With single sign-on, your user tells who you are. Ask an administrator to delete it.")
+                : Optional.empty();
+    }
+
+    private boolean hasDirectoryAccounts() {
+        return !rows.all().isEmpty();
     }
 
     private boolean isOfDirectory(String login) {

@@ -3,6 +3,7 @@ package io.quiesce.access.ldap;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.SsoSettings;
 import io.quiesce.secrets.SecretFetcher;
+import java.time.Clock;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -18,7 +19,7 @@ class LdapConfiguration {
     }
 
     @Bean
-    LdapConfirmations ldapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, SsoSettings sso) {
-        return new LdapConfirmations(directory, accounts, sso.confirmEvery());
+    LdapConfirmations ldapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, SsoSettings sso, Clock clock) {
+        return new LdapConfirmations(directory, accounts, sso.confirmEvery(), clock);
     }
 }

@@ -4,7 +4,9 @@ import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.DirectoryRefusal;
 import io.quiesce.basics.DaemonThreads;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
@@ -25,11 +27,13 @@ final class LdapConfirmations implements AutoCloseable {
     private final LdapDirectory directory;
     private final DirectoryAccounts accounts;
     private final Duration every;
+    private final Clock clock;
 
-    LdapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, Duration every) {
+    LdapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, Duration every, Clock clock) {
         this.directory = directory;
         this.accounts = accounts;
         this.every = every;
+        this.clock = clock;
     }
 
     @EventListener(ApplicationReadyEvent.class)
@@ -38,14 +42,15 @@ final class LdapConfirmations implements AutoCloseable {
     }
 
     private void confirmAll() {
+        Instant asked = clock.instant();
         List<String> subjects = accounts.subjects(LdapDirectory.SOURCE);
         Map<String, DirectoryPerson> people = directory.lookUp(subjects);
         for (String subject : subjects) {
             DirectoryPerson person = people.get(subject);
             attempt(
                     person == null
-                            ? () -> accounts.withdraw(LdapDirectory.SOURCE, subject)
-                            : () -> accounts.confirm(person));
+                            ? () -> accounts.withdraw(LdapDirectory.SOURCE, subject, asked)
+                            : () -> accounts.confirm(person, asked));
         }
     }
 

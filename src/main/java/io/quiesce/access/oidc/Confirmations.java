@@ -133,6 +133,7 @@ final class Confirmations implements AutoCloseable {
         String token = tokens.decrypt(row, clientSecret)
                 .orElseThrow(() -> new OidcFailure(
                         Reason.PROVIDER_UNAVAILABLE, "the client secret has changed since the person's last login"));
+        Instant asked = clock.instant();
         Optional<OAuth2AccessTokenResponse> answer = provider.refresh(token);
         if (answer.isEmpty()) {
             if (tokens.delete(row)) {
@@ -149,7 +150,7 @@ final class Confirmations implements AutoCloseable {
         if (tokens.replace(row, renewed, next())) {
             DirectoryPerson person =
                     provider.claims(row.subject(), answer.get()).person(settings, sso);
-            accounts.confirm(person);
+            accounts.confirm(person, asked);
             if (person.groups().isEmpty()) {
                 tokens.delete(renewed);
             }

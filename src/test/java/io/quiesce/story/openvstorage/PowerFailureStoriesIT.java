@@ -14,6 +14,7 @@ import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -106,7 +107,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
         run.endsAt("End_EnvironmentIsOff");
         assertThat(run.decisions()).containsExactly("dora approve");
 
-        accounts.withdraw("ldap", "1");
+        accounts.withdraw("ldap", "1", Instant.now());
         assertThat(ups().get(REPORT).body().at("/0/approved").asBoolean(true)).isFalse();
         beans.getBean(IdentityService.class).deleteUser("dora");
     }
