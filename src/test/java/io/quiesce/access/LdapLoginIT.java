@@ -5,31 +5,21 @@ import static io.quiesce.access.WithDecideRunbook.REST;
 import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Quiesce;
 import io.quiesce.access.ldap.TestDirectory;
-import io.quiesce.api.IssuedToken;
 import io.quiesce.api.Routes;
-import io.quiesce.api.TokenRequest;
 import io.quiesce.audit.AuditEntry;
-import io.quiesce.basics.Json;
-import io.quiesce.runbooks.TestDiagrams;
-import io.quiesce.runbooks.questions.Respondent;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -38,45 +28,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.annotation.Import;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
 
 /** Logins, sessions and tokens of people from LDAP, while the directory changes or is down. */
 @Tag("matrix")
 @Tag("ci")
-@SpringBootTest(
-        classes = Quiesce.class,
-        webEnvironment = WebEnvironment.RANDOM_PORT,
-        properties = {
-            "spring.datasource.url=jdbc:h2:mem:ldap",
-            "server.address=127.0.0.1",
-            "quiesce.inventory=src/test/resources/engine/inventory.yml",
-            "quiesce.lab=true",
-            "quiesce.sso.confirm-every=1s",
-            "camunda.bpm.job-execution.enabled=false"
-        })
-@Import(TestDiagrams.class)
-@DirtiesContext
-class LdapLoginIT {
-
-    private static final Duration SOON = Duration.ofSeconds(30);
+@TestPropertySource(properties = {"spring.datasource.url=jdbc:h2:mem:ldap", "quiesce.ldap.timeout=60s"})
+class LdapLoginIT extends WithDirectory {
 
     private static TestDirectory directory;
-
-    @LocalServerPort
-    int port;
-
-    @Autowired
-    IdentityService identities;
-
-    @Autowired
-    JdbcClient jdbc;
 
     @Autowired
     ProcessEngine engine;
@@ -120,19 +82,8 @@ class LdapLoginIT {
         return browser;
     }
 
-    private IssuedToken issuedTo(String name) {
-        String request = Json.write(
-                new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
-        HttpResponse<String> answer = Browser.basic(port, name, PASSWORD).post(Routes.TOKENS, request);
-        assertStatus(201, answer);
-        return Json.read("a token", answer.body(), IssuedToken.class);
-    }
-
-    private Browser token(String name) {
-        return Browser.bearer(port, issuedTo(name).secret());
-    }
-
-    private CompletableFuture<?> eventStream(String token) {
+    /** Returns when the stream is open. The result is done when the server has closed it. */
+    private CompletableFuture<?> eventStream(String token) throws Exception {
         engine.getRepositoryService()
                 .createDeployment()
                 .addClasspathResource("access/decide.bpmn20.xml")
@@ -143,7 +94,13 @@ class LdapLoginIT {
                         URI.create("http://127.0.0.1:%d/runs/%s/events".formatted(port, run)))
                 .header("Authorization", "Bearer " + token)
                 .build();
-        return HttpClient.newHttpClient().sendAsync(request, BodyHandlers.discarding());
+        HttpResponse<Stream<String>> events = HttpClient.newHttpClient().send(request, BodyHandlers.ofLines());
+        assertThat(events.statusCode()).isEqualTo(200);
+        return inBackground(() -> events.body().toList());
+    }
+
+    private static <T> CompletableFuture<T> inBackground(Supplier<T> work) {
+        return CompletableFuture.supplyAsync(work, task -> new Thread(task).start());
     }
 
     private List<String> details(String person, String kind, String detail) {
@@ -165,9 +122,9 @@ class LdapLoginIT {
         assertStatus(200, tasklist);
         assertThat(tasklist.body()).contains("\"userId\":\"jane\"");
         assertStatus(200, session("jAne").get(PAGES_API + "/task"));
-        assertThat(issuedTo("JanE").token().owner()).isEqualTo("jane");
+        assertThat(issuedTo(Browser.basic(port, "JanE", PASSWORD)).token().owner()).isEqualTo("jane");
 
-        assertThat(Respondent.named("jane", identities).groups()).containsOnly("operator", "storage-team");
+        assertThat(groupsOf("jane")).containsOnly("operator", "storage-team");
         assertThat(details("jane", "login", "method")).containsExactly("camunda", "page", "basic");
     }
 
@@ -175,11 +132,8 @@ class LdapLoginIT {
     void parallelFirstLoginsMakeOneAccount() throws Exception {
         directory.add("paula", "ops");
 
-        List<CompletableFuture<Integer>> logins = Stream.generate(() -> CompletableFuture.supplyAsync(
-                        () -> Browser.basic(port, "paula", PASSWORD)
-                                .get(Routes.RUNS)
-                                .statusCode(),
-                        work -> new Thread(work).start()))
+        List<CompletableFuture<Integer>> logins = Stream.generate(() -> inBackground(
+                        () -> Browser.basic(port, "paula", PASSWORD).get(Routes.RUNS).statusCode()))
                 .limit(6)
                 .toList();
 
@@ -209,7 +163,7 @@ class LdapLoginIT {
         assertStatus(403, inTasklist(Browser.anonymous(port), "nina"));
         assertStatus(403, Browser.basic(port, "nina", PASSWORD).get(Routes.RUNS));
 
-        assertThat(Respondent.named("auditor", identities).groups()).containsOnly("auditor");
+        assertThat(groupsOf("auditor")).containsOnly("auditor");
         assertThat(identities.createUserQuery().userId("nina").count()).isZero();
         assertThat(details("auditor", "login-failed", "reason")).containsExactly("wrong-password", "local-account");
         assertThat(details("nina", "login-failed", "reason")).containsOnly("no-group");
@@ -219,7 +173,7 @@ class LdapLoginIT {
     void aRenameKeepsTheAccountAndTheOldNameStaysTaken() throws Exception {
         directory.add("rita", "ops");
         directory.join("rita.roe", "ops");
-        Browser token = token("rita");
+        Browser token = tokenOf(session("rita"));
 
         directory.rename("rita", "rita.roe");
         directory.add("rita", "leads");
@@ -235,18 +189,18 @@ class LdapLoginIT {
         directory.add("leo", "ops", "storage");
         Browser session = session("leo");
         Browser inCamunda = session("leo");
-        Browser token = token("leo");
-        assertStatus(200, token.get("/actuator/health"));
+        Browser token = tokenOf(session);
+        assertStatus(200, token.get(Routes.RUNS));
 
         directory.leave("leo", "ops");
-        await().atMost(SOON).untilAsserted(() -> assertStatus(403, token.get("/actuator/health")));
-        await().atMost(SOON).untilAsserted(() -> assertThat(
+        soon().untilAsserted(() -> assertStatus(403, token.get(Routes.RUNS)));
+        soon().untilAsserted(() -> assertThat(
                         session.get("/camunda/api/admin/auth/user/default").body())
                 .contains("welcome")
                 .doesNotContain("tasklist"));
 
         directory.leave("leo", "storage");
-        await().atMost(SOON).untilAsserted(() -> assertStatus(401, token.get(Routes.RUNS)));
+        soon().untilAsserted(() -> assertStatus(401, token.get(Routes.RUNS)));
         assertStatus(401, inCamunda.get(PAGES_API + "/task"));
 
         directory.join("leo", "ops");
@@ -255,8 +209,8 @@ class LdapLoginIT {
         assertStatus(401, token.get(Routes.RUNS));
 
         directory.remove("leo");
-        await().atMost(SOON).untilAsserted(() -> assertStatus(401, again.get(Routes.RUNS)));
-        assertThat(Respondent.named("leo", identities).groups()).isEmpty();
+        soon().untilAsserted(() -> assertStatus(401, again.get(Routes.RUNS)));
+        assertThat(groupsOf("leo")).isEmpty();
     }
 
     @Test
@@ -264,34 +218,34 @@ class LdapLoginIT {
         directory.add("anna", "leads");
         Browser session = session("anna");
         Browser inCamunda = session("anna");
-        String secret = issuedTo("anna").secret();
+        String secret = issuedTo(session).secret();
         Browser token = Browser.bearer(port, secret);
         CompletableFuture<?> stream = eventStream(secret);
 
         directory.fallSilent();
-        await().atMost(SOON).until(() -> directory.waiting() > 0);
+        soon().until(() -> directory.waiting() > 0);
         CompletableFuture<HttpResponse<String>> waiting =
-                CompletableFuture.supplyAsync(() -> onPage(Browser.anonymous(port), "anna", PASSWORD));
+                inBackground(() -> onPage(Browser.anonymous(port), "anna", PASSWORD));
+        soon().until(() -> directory.waiting() > 1);
         assertStatus(200, Browser.basic(port, "operator", "lab").get(Routes.RUNS));
         assertStatus(200, session.get(Routes.RUNS));
         assertThat(waiting).isNotDone();
+        directory.refuseBinds();
         assertStatus(503, waiting.join());
         assertThat(waiting.join().body()).contains("The directory is not available");
         assertThat(stream).isNotDone();
 
-        jdbc.sql("update directory_subject set confirmed_at = ? where user_id = 'anna'")
-                .param(OffsetDateTime.now().minusMinutes(16))
-                .update();
+        sixteenMinutesPassFor("anna");
         assertStatus(401, session.get(Routes.RUNS));
         assertStatus(401, inCamunda.get(PAGES_API + "/task"));
         assertStatus(401, token.get(Routes.RUNS));
-        await().atMost(SOON).until(stream::isDone);
-        assertThat(Respondent.named("anna", identities).groups())
+        soon().until(stream::isDone);
+        assertThat(groupsOf("anna"))
                 .as("what an approval in advance needs")
                 .containsOnly("approver");
         assertThat(details("anna", "login-failed", "reason")).containsExactly("directory-unavailable", "not-confirmed");
 
         directory.answerAgain();
-        await().atMost(SOON).untilAsserted(() -> assertStatus(200, token.get(Routes.RUNS)));
+        soon().untilAsserted(() -> assertStatus(200, token.get(Routes.RUNS)));
     }
 }

@@ -4,27 +4,16 @@ import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
 import static io.quiesce.access.oidc.MockProvider.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.quiesce.Quiesce;
 import io.quiesce.access.oidc.MockProvider;
-import io.quiesce.api.IssuedToken;
 import io.quiesce.api.Routes;
-import io.quiesce.api.TokenRequest;
 import io.quiesce.audit.AuditEntry;
 import io.quiesce.audit.AuditInMemory;
 import io.quiesce.audit.AuditKind;
-import io.quiesce.basics.Json;
-import io.quiesce.runbooks.TestDiagrams;
 import java.net.URI;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.awaitility.core.ConditionFactory;
-import org.camunda.bpm.engine.IdentityService;
-import org.camunda.bpm.engine.identity.Group;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -32,55 +21,29 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.annotation.Import;
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
 
 /** Logins, sessions and tokens by OpenID Connect. The test stands in for a proxy with another address and a prefix. */
 @Tag("matrix")
 @Tag("ci")
-@SpringBootTest(
-        classes = Quiesce.class,
-        webEnvironment = WebEnvironment.RANDOM_PORT,
+@TestPropertySource(
         properties = {
             "spring.datasource.url=jdbc:h2:mem:oidc",
-            "server.address=127.0.0.1",
             "server.servlet.context-path=/q",
             "quiesce.address=https://localhost/q/",
-            "quiesce.inventory=src/test/resources/engine/inventory.yml",
-            "quiesce.lab=true",
             "quiesce.oidc.client-id=" + MockProvider.CLIENT,
             "quiesce.oidc.client-secret-command=echo " + MockProvider.SECRET,
             "quiesce.sso.groups.operator.oidc=ops",
-            "quiesce.sso.groups.auditor.oidc=audit",
-            "quiesce.sso.confirm-every=1s",
-            "quiesce.sso.lapse-after=6s",
-            "camunda.bpm.job-execution.enabled=false"
+            "quiesce.sso.groups.auditor.oidc=audit"
         })
-@Import(TestDiagrams.class)
-@DirtiesContext
 @TestMethodOrder(OrderAnnotation.class)
-class OidcLoginIT {
+class OidcLoginIT extends WithDirectory {
 
     private static final String RUNS = "/q" + Routes.RUNS;
-    private static final String[] OUR_PAGE = {"X-Requested-With", "quiesce"};
 
     private static MockProvider provider;
-
-    @LocalServerPort
-    int port;
-
-    @Autowired
-    IdentityService identities;
-
-    @Autowired
-    JdbcClient jdbc;
 
     @BeforeAll
     static void theProviderIsDownAtTheStart() {
@@ -173,12 +136,12 @@ class OidcLoginIT {
     @Test
     void sessionsAndTokensFollowTheGroupsAndEndWithTheLastOne() throws Exception {
         provider.knows("lena", "ops");
+        provider.requests.clear();
         Browser session = logIn();
         Browser token = tokenOf(session);
-        provider.requests.clear();
 
         provider.knows("lena", "audit");
-        soon().until(() -> groupsOf("lena").equals(List.of("auditor")));
+        soon().untilAsserted(() -> assertThat(groupsOf("lena")).containsExactly("auditor"));
         assertStatus(200, token.get(RUNS));
         provider.knows("lena");
 
@@ -214,9 +177,13 @@ class OidcLoginIT {
         Browser token = tokenOf(session);
 
         provider.answers("token", 503, "{}");
-
+        provider.requests.clear();
+        soon().until(() -> !provider.usedRefreshTokens().isEmpty());
         assertStatus(200, token.get(RUNS));
-        soon().untilAsserted(() -> assertStatus(401, token.get(RUNS)));
+
+        sixteenMinutesPassFor("nils");
+
+        assertStatus(401, token.get(RUNS));
         assertStatus(401, session.get(RUNS));
         assertThat(groupsOf("nils")).containsExactly("operator");
         provider.answerAgain();
@@ -239,21 +206,6 @@ class OidcLoginIT {
         return browser;
     }
 
-    private Browser tokenOf(Browser session) {
-        String request = Json.write(
-                new TokenRequest("laptop", LocalDate.now().plusDays(7).toString(), null));
-        HttpResponse<String> answer = session.post("/q" + Routes.TOKENS, request, OUR_PAGE);
-        assertStatus(201, answer);
-        return Browser.bearer(
-                port, Json.read("a token", answer.body(), IssuedToken.class).secret());
-    }
-
-    private List<String> groupsOf(String user) {
-        return identities.createGroupQuery().groupMember(user).list().stream()
-                .map(Group::getId)
-                .toList();
-    }
-
     private List<String> events(AuditKind kind, String value) {
         return AuditInMemory.entries(jdbc, kind).stream()
                 .map(AuditEntry::jsonLine)
@@ -264,9 +216,5 @@ class OidcLoginIT {
     private static String location(HttpResponse<String> answer) {
         assertStatus(302, answer);
         return answer.headers().firstValue("Location").orElseThrow();
-    }
-
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(300));
     }
 }

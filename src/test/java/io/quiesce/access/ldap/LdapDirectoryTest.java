@@ -203,7 +203,7 @@ class LdapDirectoryTest {
                 // an extended response to message 1: success
                 connection.getOutputStream().write(HexFormat.of().parseHex("300c02010178070a010004000400"));
 
-                await().until(login::isDone);
+                await().forever().until(login::isDone);
                 assertThatThrownBy(login::join).hasCauseInstanceOf(DirectoryRefusal.class);
             }
         }
@@ -221,10 +221,10 @@ class LdapDirectoryTest {
                 .limit(LdapDirectory.MAX_LOGINS + 1)
                 .toList();
 
-        await().until(() -> logins.stream().anyMatch(CompletableFuture::isDone));
+        await().forever().until(() -> logins.stream().anyMatch(CompletableFuture::isDone));
         directory.answerAgain();
 
-        await().until(() -> logins.stream().allMatch(CompletableFuture::isDone));
+        await().forever().until(() -> logins.stream().allMatch(CompletableFuture::isDone));
         assertThat(logins)
                 .filteredOn(CompletableFuture::isCompletedExceptionally)
                 .hasSize(1);

@@ -5,19 +5,16 @@ import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static io.quiesce.access.ldap.TestDirectory.READER;
 import static io.quiesce.access.ldap.TestDirectory.READERS_PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
-import io.quiesce.Quiesce;
-import io.quiesce.runbooks.TestDiagrams;
+import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -29,30 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebDriver;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
-import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.annotation.Import;
-import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
 
 /** A person logs in with a real browser against Debian's slapd, which {@code .ci/slapd} unpacks. */
 @Tag("matrix")
-@SpringBootTest(
-        classes = Quiesce.class,
-        webEnvironment = WebEnvironment.RANDOM_PORT,
-        properties = {
-            "spring.datasource.url=jdbc:h2:mem:slapd",
-            "server.address=127.0.0.1",
-            "quiesce.inventory=src/test/resources/engine/inventory.yml",
-            "quiesce.lab=true",
-            "quiesce.sso.confirm-every=1s",
-            "camunda.bpm.job-execution.enabled=false"
-        })
-@Import(TestDiagrams.class)
-@DirtiesContext
-class SlapdIT {
+@TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:slapd")
+class SlapdIT extends WithDirectory {
 
     private static final Path PROGRAMS = Path.of("target/slapd").toAbsolutePath();
     private static final String JANE = "cn=Doe\\, Jane," + BASE;
@@ -63,9 +44,6 @@ class SlapdIT {
 
     @RegisterExtension
     final RealBrowser browser = new RealBrowser();
-
-    @LocalServerPort
-    int port;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -108,7 +86,7 @@ class SlapdIT {
         command.environment()
                 .put("LD_LIBRARY_PATH", PROGRAMS.resolve("libraries").toString());
         slapd = command.start();
-        soon().until(() -> (admin = new LDAPConnection("127.0.0.1", ldapPort, READER, READERS_PASSWORD)) != null);
+        eventually().until(() -> (admin = new LDAPConnection("127.0.0.1", ldapPort, READER, READERS_PASSWORD)) != null);
         admin.add("dn: " + BASE, "objectClass: domain", "dc: example");
         admin.add(
                 "dn: " + JANE,
@@ -118,19 +96,8 @@ class SlapdIT {
                 "uid: Jane",
                 "userPassword: " + PASSWORD);
         admin.add("dn: " + TestDirectory.group("ops"), "objectClass: groupOfNames", "cn: ops", "member: " + JANE);
-        settings = Map.of(
-                "quiesce.ldap.url",
-                url,
-                "quiesce.ldap.ca-file",
-                certificate.file().toString(),
-                "quiesce.ldap.bind-dn",
-                READER,
-                "quiesce.ldap.bind-password-command",
-                "echo " + READERS_PASSWORD,
-                "quiesce.ldap.user-base",
-                BASE,
-                "quiesce.sso.groups.administrator.ldap",
-                TestDirectory.group("ops"));
+        settings = TestDirectory.settings(url, certificate, folder);
+        settings.put("quiesce.sso.groups.administrator.ldap", TestDirectory.group("ops"));
     }
 
     @DynamicPropertySource
@@ -150,23 +117,23 @@ class SlapdIT {
     void oneLoginServesAllApplicationsUntilThePersonIsRemoved() throws Exception {
         open("/runs");
         logIn("jane", "wrong");
-        soon().until(() -> text("[role=alert]").contains("the password is wrong"));
+        eventually().until(() -> text("[role=alert]").contains("the password is wrong"));
         logIn(" JANE ", PASSWORD);
-        soon().until(() -> text(".q-who").equals("jane"));
+        eventually().until(() -> text(".q-who").equals("jane"));
         for (String application : new String[] {"tasklist", "cockpit", "admin"}) {
             open("/camunda/app/%s/default/".formatted(application));
-            soon().until(() ->
+            eventually().until(() ->
                     !browser.driver().findElements(By.cssSelector("li.account")).isEmpty());
         }
 
         admin.delete(JANE);
-        soon().untilAsserted(() -> assertThat(open("/runs").getCurrentUrl()).contains("/login"));
+        eventually().untilAsserted(() -> assertThat(open("/runs").getCurrentUrl()).contains("/login"));
 
         stop();
         logIn("jane", PASSWORD);
-        soon().until(() -> text("[role=alert]").contains("The directory is not available"));
+        eventually().until(() -> text("[role=alert]").contains("The directory is not available"));
         logIn("operator", "lab");
-        soon().until(() -> text(".q-who").equals("operator"));
+        eventually().until(() -> text(".q-who").equals("operator"));
     }
 
     private WebDriver open(String path) {
@@ -183,10 +150,8 @@ class SlapdIT {
         return browser.driver().findElement(By.cssSelector(selector)).getText();
     }
 
-    private static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(60))
-                .pollInterval(Duration.ofMillis(300))
-                .ignoreExceptions();
+    private static ConditionFactory eventually() {
+        return soon().ignoreExceptions();
     }
 
     private static int freePort() throws IOException {

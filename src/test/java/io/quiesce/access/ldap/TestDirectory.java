@@ -8,6 +8,7 @@ import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
+import com.unboundid.ldap.sdk.ResultCode;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ public final class TestDirectory implements AutoCloseable {
     private final Path folder;
     private final TestCertificate certificate;
     private final List<String> binds = new CopyOnWriteArrayList<>();
-    private volatile CompletableFuture<Void> answering = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Boolean> answering = CompletableFuture.completedFuture(true);
 
     public TestDirectory(Path folder) throws Exception {
         this(folder, "127.0.0.1");
@@ -49,9 +50,11 @@ public final class TestDirectory implements AutoCloseable {
                         "ldaps", loopback, 0, certificate.server().getServerSocketFactory(), null));
         config.addInMemoryOperationInterceptor(new InMemoryOperationInterceptor() {
             @Override
-            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) {
+            public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest bind) throws LDAPException {
                 binds.add(bind.getRequest().getBindDN());
-                answering.join();
+                if (!answering.join()) {
+                    throw new LDAPException(ResultCode.UNAVAILABLE);
+                }
             }
         });
         server = new InMemoryDirectoryServer(config);
@@ -64,9 +67,14 @@ public final class TestDirectory implements AutoCloseable {
 
     /** The settings with which Quiesce uses this server, by StartTLS for {@code ldap}. */
     public Map<String, String> settings(String scheme) throws Exception {
+        return settings("%s://127.0.0.1:%d".formatted(scheme, server.getListenPort(scheme)), certificate, folder);
+    }
+
+    /** The settings for any server that has this one's base and search account. */
+    static Map<String, String> settings(String url, TestCertificate certificate, Path folder) throws Exception {
         Path password = Files.writeString(Files.createTempFile(folder, "bind", ""), READERS_PASSWORD + "\n");
         return new HashMap<>(Map.of(
-                "quiesce.ldap.url", "%s://127.0.0.1:%d".formatted(scheme, server.getListenPort(scheme)),
+                "quiesce.ldap.url", url,
                 "quiesce.ldap.ca-file", certificate.file().toString(),
                 "quiesce.ldap.bind-dn", READER,
                 "quiesce.ldap.bind-password-file", password.toString(),
@@ -120,8 +128,14 @@ public final class TestDirectory implements AutoCloseable {
         return answering.getNumberOfDependents();
     }
 
+    /** Ends the silence, but answers each bind with "unavailable" until {@link #answerAgain}. */
+    public void refuseBinds() {
+        answering.complete(false);
+    }
+
     public void answerAgain() {
-        answering.complete(null);
+        answering.complete(true);
+        answering = CompletableFuture.completedFuture(true);
     }
 
     static String person(String name) {
