@@ -137,7 +137,8 @@ class AccessIT extends WithDecideRunbook {
             HttpResponse<String> cockpit = browser.get("/camunda/app/cockpit/default/");
 
             assertStatus(403, cockpit);
-            assertThat(cockpit.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/html");
+            assertThat(cockpit.headers().firstValue("Content-Type").orElseThrow())
+                    .startsWith("text/html");
             assertThat(cockpit.body())
                     .contains("may use Cockpit", ">operator</a>", "href=\"/camunda/app/tasklist/default/\"");
             assertStatus(200, browser.get("/camunda/app/tasklist/default/"));

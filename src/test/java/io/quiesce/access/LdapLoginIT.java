@@ -122,7 +122,8 @@ class LdapLoginIT extends WithDirectory {
         assertStatus(200, tasklist);
         assertThat(tasklist.body()).contains("\"userId\":\"jane\"");
         assertStatus(200, session("jAne").get(PAGES_API + "/task"));
-        assertThat(issuedTo(Browser.basic(port, "JanE", PASSWORD)).token().owner()).isEqualTo("jane");
+        assertThat(issuedTo(Browser.basic(port, "JanE", PASSWORD)).token().owner())
+                .isEqualTo("jane");
 
         assertThat(groupsOf("jane")).containsOnly("operator", "storage-team");
         assertThat(details("jane", "login", "method")).containsExactly("camunda", "page", "basic");
@@ -132,8 +133,8 @@ class LdapLoginIT extends WithDirectory {
     void parallelFirstLoginsMakeOneAccount() throws Exception {
         directory.add("paula", "ops");
 
-        List<CompletableFuture<Integer>> logins = Stream.generate(() -> inBackground(
-                        () -> Browser.basic(port, "paula", PASSWORD).get(Routes.RUNS).statusCode()))
+        List<CompletableFuture<Integer>> logins = Stream.generate(() -> inBackground(() ->
+                        Browser.basic(port, "paula", PASSWORD).get(Routes.RUNS).statusCode()))
                 .limit(6)
                 .toList();
 
@@ -240,9 +241,7 @@ class LdapLoginIT extends WithDirectory {
         assertStatus(401, inCamunda.get(PAGES_API + "/task"));
         assertStatus(401, token.get(Routes.RUNS));
         soon().until(stream::isDone);
-        assertThat(groupsOf("anna"))
-                .as("what an approval in advance needs")
-                .containsOnly("approver");
+        assertThat(groupsOf("anna")).as("what an approval in advance needs").containsOnly("approver");
         assertThat(details("anna", "login-failed", "reason")).containsExactly("directory-unavailable", "not-confirmed");
 
         directory.answerAgain();

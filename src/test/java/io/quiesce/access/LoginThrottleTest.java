@@ -51,6 +51,15 @@ class LoginThrottleTest {
     }
 
     @Test
+    void anotherSpellingOfTheLoginWaitsToo() {
+        wrongOnes(1);
+
+        throttle.accept(" ADMIN ", HOME, () -> false);
+
+        assertThat(pauses).containsExactly(Duration.ofMillis(250));
+    }
+
+    @Test
     void anotherLoginDoesNotWait() {
         wrongOnes(3);
         pauses.clear();

@@ -19,7 +19,8 @@ class LdapConfiguration {
     }
 
     @Bean
-    LdapConfirmations ldapConfirmations(LdapDirectory directory, DirectoryAccounts accounts, SsoSettings sso, Clock clock) {
+    LdapConfirmations ldapConfirmations(
+            LdapDirectory directory, DirectoryAccounts accounts, SsoSettings sso, Clock clock) {
         return new LdapConfirmations(directory, accounts, sso.confirmEvery(), clock);
     }
 }

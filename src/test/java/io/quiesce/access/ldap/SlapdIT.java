@@ -122,12 +122,14 @@ class SlapdIT extends WithDirectory {
         eventually().until(() -> text(".q-who").equals("jane"));
         for (String application : new String[] {"tasklist", "cockpit", "admin"}) {
             open("/camunda/app/%s/default/".formatted(application));
-            eventually().until(() ->
-                    !browser.driver().findElements(By.cssSelector("li.account")).isEmpty());
+            eventually().until(() -> !browser.driver()
+                    .findElements(By.cssSelector("li.account"))
+                    .isEmpty());
         }
 
         admin.delete(JANE);
-        eventually().untilAsserted(() -> assertThat(open("/runs").getCurrentUrl()).contains("/login"));
+        eventually()
+                .untilAsserted(() -> assertThat(open("/runs").getCurrentUrl()).contains("/login"));
 
         stop();
         logIn("jane", PASSWORD);

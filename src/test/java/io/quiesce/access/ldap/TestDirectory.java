@@ -74,14 +74,22 @@ public final class TestDirectory implements AutoCloseable {
     static Map<String, String> settings(String url, TestCertificate certificate, Path folder) throws Exception {
         Path password = Files.writeString(Files.createTempFile(folder, "bind", ""), READERS_PASSWORD + "\n");
         return new HashMap<>(Map.of(
-                "quiesce.ldap.url", url,
-                "quiesce.ldap.ca-file", certificate.file().toString(),
-                "quiesce.ldap.bind-dn", READER,
-                "quiesce.ldap.bind-password-file", password.toString(),
-                "quiesce.ldap.user-base", BASE,
-                "quiesce.sso.groups.operator.ldap", group("ops") + "; " + group("missing"),
-                "quiesce.sso.groups.approver.ldap", group("leads"),
-                "quiesce.sso.groups.storage-team.ldap", group("storage")));
+                "quiesce.ldap.url",
+                url,
+                "quiesce.ldap.ca-file",
+                certificate.file().toString(),
+                "quiesce.ldap.bind-dn",
+                READER,
+                "quiesce.ldap.bind-password-file",
+                password.toString(),
+                "quiesce.ldap.user-base",
+                BASE,
+                "quiesce.sso.groups.operator.ldap",
+                group("ops") + "; " + group("missing"),
+                "quiesce.sso.groups.approver.ldap",
+                group("leads"),
+                "quiesce.sso.groups.storage-team.ldap",
+                group("storage")));
     }
 
     public void add(String name, String... groups) throws Exception {
