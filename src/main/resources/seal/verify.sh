@@ -14,6 +14,7 @@ name_event() {
   file=$1 place=1
   set --
   while IFS= read -r line; do set -- "$@" "$(printf '%s\n' "$line" | sum)"; done <"$file"
+  [ -z "$line" ] || set -- "$@" unfinished
   for entry in $listed; do
     if [ "${1:-}" != "${entry%:*}" ]; then
       case $listed in *" ${1:-}"*) absent='is missing' later="event ${entry#*:} is out of order" ;;
@@ -32,6 +33,8 @@ for tool in ssh-keygen sha256sum; do
   command -v $tool >/dev/null || { echo "This script needs $tool." >&2; exit 2; }
 done
 [ -f "$signers" ] || { echo "There is no file $signers. Run this script in the unpacked export." >&2; exit 2; }
+case $expected in *[!0-9a-f]*) false ;; *) [ ${#expected} = 0 ] || [ ${#expected} = 64 ] ;; esac ||
+  { echo "The hash must be 64 characters of 0-9 and a-f." >&2; exit 2; }
 
 last=1
 for file in * .[!.]* ..?* seals/* seals/.* events/* events/.* records/* records/.*; do
@@ -39,7 +42,10 @@ for file in * .[!.]* ..?* seals/* seals/.* events/* events/.* records/* records/
   case $file in
     */. | */..) continue ;;
     *[!A-Za-z0-9./_-]*) fail "a file with special characters in its name was added" ;;
-    seals | events | records) [ -d "$file" ] && [ ! -h "$file" ] && continue; n= ;;
+    seals | events | records)
+      if [ ! -d "$file" ] || [ -h "$file" ]; then fail "file $file was added"; fi
+      if [ ! -r "$file" ] || [ ! -x "$file" ]; then fail "the folder $file cannot be read"; fi
+      continue ;;
     allowed_signers | verify.sh | records/[!.]*.json) n=1 ;;
     seals/*.txt.sig) n=${file%.txt.sig} ;;
     seals/*.txt | events/*.jsonl) n=${file%.*} ;;

@@ -67,7 +67,10 @@ final class SealFolder {
             throw new IllegalStateException("every JDK has Ed25519", e);
         }
         Signer signer = Signer.of(pair.getPublic());
-        write(folder.resolve(engine + "-" + shortHash(signer.key()) + ".pub"), signer.line() + " " + engine);
+        Path publicKey = folder.resolve(engine + "-" + shortHash(signer.key()) + ".pub");
+        write(publicKey, signer.line() + " " + engine);
+        // root copies it to other engines, and the copy keeps these rights
+        var unused = publicKey.toFile().setReadable(true, false);
         write(keyFile(), Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded()) + "\n" + signer.line());
         return Optional.of(signer);
     }

@@ -4,13 +4,16 @@ import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.audit.SiemLog;
+import io.quiesce.basics.Sha256;
 import io.quiesce.basics.Starter;
 import io.quiesce.notifications.Appeal;
 import io.quiesce.seal.chain.SealFault;
 import io.quiesce.seal.chain.Stamp;
+import io.quiesce.seal.chain.Verification;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
@@ -61,12 +64,21 @@ final class SealNews {
                 "Its hash is %s. Keep this message: an export must contain this seal.".formatted(head.hash()));
     }
 
-    void broken(List<SealFault> faults) {
+    /** Other faults are news again, so that a known one does not hide them. */
+    void faults(Verification found) {
+        List<SealFault> faults = found.faults();
         String first = faults.get(0).sentence();
-        log.warn("The seal of the audit log is broken. Faults: {}. {}", faults.size(), first);
-        audit.recordAtOnce(AuditEvent.of(AuditKind.SEAL_BROKEN, Starter.QUIESCE, "Found the seal broken")
-                .withComment(first));
-        tell("seal-broken-", "The seal of the audit log is broken", first);
+        String detail = faults.size() == 1 ? first : "%s Further faults: %d.".formatted(first, faults.size() - 1);
+        String what = found.lacksOnlyKeys()
+                ? "The audit log has a seal with an unknown key"
+                : "The seal of the audit log is broken";
+        log.warn("{}. {}", what, detail);
+        String text = found.lacksOnlyKeys() ? "Found a seal with an unknown key" : "Found the seal broken";
+        audit.recordAtOnce(
+                AuditEvent.of(AuditKind.SEAL_BROKEN, Starter.QUIESCE, text).withComment(detail));
+        String named =
+                faults.stream().map(fault -> fault.kind() + fault.subject()).collect(Collectors.joining());
+        tell("seal-broken-" + Sha256.of(named).substring(0, 16) + "-", what, detail);
     }
 
     private void tell(String topic, String what, String detail) {

@@ -12,11 +12,13 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -25,6 +27,7 @@ import org.springframework.stereotype.Component;
 final class SealRows {
 
     private static final int PART_BYTES = 512 * 1024;
+    private static final int PAGE = 1_000;
 
     private final JdbcClient jdbc;
 
@@ -190,13 +193,34 @@ final class SealRows {
                 .list();
     }
 
-    /** @param run empty for a seal */
-    record Stored(long seal, String run) {}
+    /** @param runs those that have a record */
+    record Contents(long lastSeal, List<String> runs) {}
 
     /** One statement, so that each record comes with its seal, also while an engine seals. */
-    List<Stored> stored() {
-        return jdbc.sql("select no, '' from seal union all select 0, run_id from sealed_record where part = 0")
-                .query((row, index) -> new Stored(row.getLong(1), row.getString(2)))
+    Contents contents() {
+        String sql = "select max(no), null from seal union all select 0, run_id from sealed_record where part = 0";
+        return jdbc.sql(sql).query(row -> {
+            long lastSeal = 0;
+            List<String> runs = new ArrayList<>();
+            while (row.next()) {
+                lastSeal = Math.max(lastSeal, row.getLong(1));
+                Optional.ofNullable(row.getString(2)).ifPresent(runs::add);
+            }
+            return new Contents(lastSeal, runs);
+        });
+    }
+
+    /** Returns the numbers of the seals in ascending order, and loads them only as they are read. */
+    Stream<Long> seals(long after, long upTo) {
+        return Stream.iterate(page(after, upTo), page -> !page.isEmpty(), page -> page(page.get(page.size() - 1), upTo))
+                .flatMap(List::stream);
+    }
+
+    private List<Long> page(long after, long upTo) {
+        return jdbc.sql("select no from seal where no > ? and no <= ? order by no fetch first %d rows only"
+                        .formatted(PAGE))
+                .params(after, upTo)
+                .query((row, index) -> row.getLong(1))
                 .list();
     }
 
@@ -214,6 +238,14 @@ final class SealRows {
                 .params(run, part)
                 .query((row, index) -> row.getBytes(1))
                 .optional();
+    }
+
+    boolean hasRecord(String run) {
+        return jdbc.sql("select count(*) from sealed_record where run_id = ? and part = 0")
+                        .param(run)
+                        .query(Long.class)
+                        .single()
+                > 0;
     }
 
     long removedRuns() {

@@ -34,6 +34,8 @@ public record SealState(
     public enum Verdict {
         UNVERIFIED,
         INTACT,
+        /** All fits, but a key is not trusted: that of a new engine, or of a forger. */
+        UNKNOWN_KEY,
         BROKEN
     }
 

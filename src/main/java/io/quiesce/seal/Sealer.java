@@ -132,11 +132,6 @@ final class Sealer {
         return unreadable.keySet().stream().sorted().toList();
     }
 
-    /** Returns the newest seal of this engine, if the database no longer has it. */
-    Optional<Stamp> lostHead() throws IOException {
-        return folder.head().filter(head -> !rows.contains(head));
-    }
-
     private void createKey() throws IOException {
         folder.createKey().ifPresent(key -> {
             log.info("Seals are signed with the new key {} in {}", key.fingerprint(), folder.path());

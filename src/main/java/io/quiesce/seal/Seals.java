@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -43,7 +44,15 @@ public final class Seals implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(Seals.class);
 
-    private record Verified(Instant at, Verification result) {}
+    private record Verified(Instant at, StoredChain.Basis basis, Verification result) {
+
+        Verdict verdict() {
+            if (result.faults().isEmpty()) {
+                return Verdict.INTACT;
+            }
+            return result.lacksOnlyKeys() ? Verdict.UNKNOWN_KEY : Verdict.BROKEN;
+        }
+    }
 
     private final SealSettings settings;
     private final Sealer sealer;
@@ -78,7 +87,7 @@ public final class Seals implements DisposableBean {
         Verified latest = verified;
         List<SealFault> faults = latest == null ? List.of() : latest.result().faults();
         return new SealState(
-                latest == null ? Verdict.UNVERIFIED : faults.isEmpty() ? Verdict.INTACT : Verdict.BROKEN,
+                latest == null ? Verdict.UNVERIFIED : latest.verdict(),
                 latest == null ? null : latest.at(),
                 latest == null ? null : latest.result().head(),
                 busy,
@@ -108,7 +117,7 @@ public final class Seals implements DisposableBean {
     /**
      * Seals what is new, and writes the whole chain as a zip archive.
      *
-     * @return false, without opening the destination, while another export runs: each keeps its index in memory
+     * @return false, without opening the destination, while another export runs: each reads the whole chain
      */
     public boolean export(Destination destination) throws IOException {
         if (!exporting.tryAcquire()) {
@@ -117,7 +126,7 @@ public final class Seals implements DisposableBean {
         try {
             OutputStream out = destination.open();
             await(sealing.submit(this::seal), WAIT_FOR_SEAL);
-            chain.export(out);
+            chain.export(out, LocalDateTime.now(clock));
             return true;
         } finally {
             exporting.release();
@@ -157,18 +166,22 @@ public final class Seals implements DisposableBean {
             if (isVerificationDue()) {
                 var unused = startVerification();
             }
-        } catch (IOException | RuntimeException e) {
-            log.debug("the next seal meets the same problem, and reports it", e);
         } finally {
             tickAfter(more ? PAUSE_IN_BACKLOG : settings.every());
         }
     }
 
-    private boolean isVerificationDue() throws IOException {
+    private boolean isVerificationDue() {
         Verified latest = verified;
-        return latest == null
-                || latest.at().plus(VERIFY_EVERY).isBefore(Instant.now(clock))
-                || (latest.result().faults().isEmpty() && sealer.lostHead().isPresent());
+        try {
+            return latest == null
+                    || latest.at().plus(VERIFY_EVERY).isBefore(Instant.now(clock))
+                    || !verifyingTrouble.isEmpty()
+                    || !latest.basis().equals(chain.basis());
+        } catch (IOException | RuntimeException e) {
+            // the verification meets the same problem at once, and reports it
+            return true;
+        }
     }
 
     private boolean seal() {
@@ -195,19 +208,20 @@ public final class Seals implements DisposableBean {
 
     private void verify() {
         try {
+            StoredChain.Basis basis = chain.basis();
             // an empty chain is a fault only if this engine has sealed before
-            if (rows.head().number() > 0 || sealer.lostHead().isPresent()) {
-                Verified result = new Verified(Instant.now(clock), chain.verify());
+            if (rows.head().number() > 0 || basis.lostHead().isPresent()) {
+                Verified result = new Verified(Instant.now(clock), basis, chain.verify());
                 verified = result;
-                if (!result.result().faults().isEmpty()) {
-                    news.broken(result.result().faults());
+                if (result.verdict() != Verdict.INTACT) {
+                    news.faults(result.result());
                 }
             }
             verifyingTrouble = "";
         } catch (IOException | RuntimeException e) {
             // a damaged table must not leave an earlier "intact" standing
             Verified latest = verified;
-            if (latest != null && latest.result().faults().isEmpty()) {
+            if (latest != null && latest.verdict() == Verdict.INTACT) {
                 verified = null;
             }
             verifyingTrouble = reported("The seal cannot be verified: ", e, verifyingTrouble);

@@ -18,19 +18,14 @@ import java.util.HexFormat;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A compressed record that waits for its seal in a temporary file, because it may not fit into memory. The file has no
- * name on Unix, so a kill leaves nothing behind.
+ * A compressed record that waits for its seal in a temporary file, because it may not fit into memory.
  *
  * @param hash of the uncompressed bytes
  */
 record SpooledRecord(String runId, String hash, FileChannel file) {
 
     static SpooledRecord of(String runId, RecordsToSeal records) throws IOException {
-        FileChannel file = FileChannel.open(
-                Files.createTempFile("quiesce-record", ".gz"),
-                StandardOpenOption.READ,
-                StandardOpenOption.WRITE,
-                StandardOpenOption.DELETE_ON_CLOSE);
+        FileChannel file = temporaryFile();
         try {
             MessageDigest digest = Sha256.newDigest();
             OutputStream compressed = new GZIPOutputStream(Channels.newOutputStream(file), 8192) {
@@ -50,6 +45,15 @@ record SpooledRecord(String runId, String hash, FileChannel file) {
             file.close();
             throw e;
         }
+    }
+
+    /** The file has no name on Unix, so a kill leaves nothing behind. */
+    static FileChannel temporaryFile() throws IOException {
+        return FileChannel.open(
+                Files.createTempFile("quiesce-seal", ".tmp"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
     }
 
     InputStream compressed() throws IOException {

@@ -6,20 +6,20 @@ import io.quiesce.seal.chain.ChainVerifier;
 import io.quiesce.seal.chain.SealFault;
 import io.quiesce.seal.chain.SealedFiles;
 import io.quiesce.seal.chain.Signer;
+import io.quiesce.seal.chain.Stamp;
 import io.quiesce.seal.chain.Verification;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.zip.Deflater;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipOutputStream;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
@@ -39,6 +39,18 @@ final class StoredChain {
         this.files = new StoredFiles(rows);
     }
 
+    /** What a verdict rests on besides the chain. When it changes, the verdict is out of date. */
+    record Basis(Set<Signer> trusted, Optional<Stamp> lostHead) {}
+
+    Basis basis() throws IOException {
+        return new Basis(folder.trusted(), lostHead());
+    }
+
+    /** Returns the newest seal of this engine, if the database no longer has it. */
+    private Optional<Stamp> lostHead() throws IOException {
+        return folder.head().filter(own -> !rows.contains(own));
+    }
+
     /** Starts again if the clean-up has removed records meanwhile, which would look like a fault. */
     Verification verify() throws IOException {
         for (int tries = 1; ; tries++) {
@@ -53,7 +65,7 @@ final class StoredChain {
     private Verification verifyOnce() throws IOException {
         Verification chain = ChainVerifier.verify(files, folder.trusted(), Optional.empty());
         List<SealFault> faults = new ArrayList<>();
-        folder.head().filter(own -> !rows.contains(own)).ifPresent(own -> {
+        lostHead().ifPresent(own -> {
             String detail = "This engine made it at %s, with the hash %s. If you have restored or replaced the"
                     + " database, delete %s.";
             faults.add(new SealFault(
@@ -66,12 +78,12 @@ final class StoredChain {
             faults.add(
                     new SealFault(SealFault.Kind.ADDED, "event " + event, "It looks sealed, but no seal covers it."));
         }
-        return new Verification(
-                faults, chain.head(), chain.events(), chain.records(), chain.removedRuns(), chain.keys());
+        return chain.with(faults);
     }
 
     private SealFault withRemedy(SealFault fault) {
-        String remedy = " If that is one of yours, copy its .pub file to %s.".formatted(folder.path());
+        String remedy = " If that engine is yours, copy its .pub files to %s on %s. If not, the seal is forged."
+                .formatted(folder.path(), folder.engine());
         return fault.kind() == SealFault.Kind.UNKNOWN_KEY
                 ? new SealFault(fault.kind(), fault.subject(), fault.detail() + remedy)
                 : fault;
@@ -82,43 +94,52 @@ final class StoredChain {
     }
 
     /** After a failure the archive has no index, so that no program takes it for whole. Leaves the stream open. */
-    void export(OutputStream out) throws IOException {
-        ZipOutputStream zip = new ZipOutputStream(out, UTF_8);
-        zip.setLevel(Deflater.BEST_SPEED);
-        Set<String> written = new HashSet<>();
-        // a record may be removed meanwhile, and the seal that says so must then be in the archive
-        for (boolean found = true; found; ) {
-            found = false;
-            for (String name : files.names()) {
-                if (written.add(name)) {
-                    found = true;
-                    add(zip, name);
+    void export(OutputStream out, LocalDateTime time) throws IOException {
+        // first, because a failure can still become an error page
+        byte[] signers = allowedSigners().getBytes(UTF_8);
+        byte[] script = new ClassPathResource("seal/" + SealedFiles.SCRIPT).getContentAsByteArray();
+        try (StreamedZip zip = new StreamedZip(out, time)) {
+            zip.add(SealedFiles.SIGNERS, file -> file.write(signers));
+            zip.add(SealedFiles.SCRIPT, file -> file.write(script));
+            Set<String> runs = new HashSet<>();
+            long lastSeal = Long.MIN_VALUE;
+            // a record may be removed meanwhile, and the seal that says so must then be in the archive
+            for (SealRows.Contents now = rows.contents(); now.lastSeal() > lastSeal; now = rows.contents()) {
+                addSeals(zip, rows.seals(lastSeal, now.lastSeal()).iterator());
+                for (String run : now.runs()) {
+                    if (runs.add(run) && rows.hasRecord(run)) {
+                        zip.add(StoredFiles.nameOfRecord(run), file -> copyRecord(run, file));
+                    }
                 }
+                lastSeal = now.lastSeal();
             }
+            zip.finish();
         }
-        zip.putNextEntry(new ZipEntry(SealedFiles.SIGNERS));
-        zip.write(allowedSigners().getBytes(UTF_8));
-        zip.putNextEntry(new ZipEntry(SealedFiles.SCRIPT));
-        zip.write(new ClassPathResource("seal/" + SealedFiles.SCRIPT).getContentAsByteArray());
-        zip.finish();
     }
 
-    private void add(ZipOutputStream zip, String name) throws IOException {
-        if (isRemoved(name)) {
-            return;
+    private void addSeals(StreamedZip zip, Iterator<Long> seals) throws IOException {
+        while (seals.hasNext()) {
+            for (String name : SealedFiles.ofSeal(seals.next())) {
+                zip.add(name, file -> copy(name, file));
+            }
         }
-        zip.putNextEntry(new ZipEntry(name));
-        try (InputStream in = files.open(name)) {
-            in.transferTo(zip);
+    }
+
+    private void copyRecord(String run, OutputStream out) throws IOException {
+        String name = StoredFiles.nameOfRecord(run);
+        try {
+            copy(name, out);
         } catch (ZipException | EOFException damaged) {
             // a damaged record is exported as far as it can be read, and the verification names it
-            if (isRemoved(name)) {
+            if (!rows.hasRecord(run)) {
                 throw new IOException("The clean-up removed " + name + " during the export. Export again.", damaged);
             }
         }
     }
 
-    private boolean isRemoved(String name) {
-        return SealedFiles.runIn(name).filter(rows::isRemoved).isPresent();
+    private void copy(String name, OutputStream out) throws IOException {
+        try (InputStream in = files.open(name)) {
+            in.transferTo(out);
+        }
     }
 }

@@ -31,18 +31,16 @@ record StoredFiles(SealRows rows) implements SealedFiles {
     }
 
     @Override
-    public List<String> names() {
-        return rows.stored().stream().flatMap(StoredFiles::namesOf).toList();
+    public Stream<String> names() {
+        SealRows.Contents contents = rows.contents();
+        return Stream.concat(
+                rows.seals(Long.MIN_VALUE, contents.lastSeal()).flatMap(seal -> SealedFiles.ofSeal(seal).stream()),
+                contents.runs().stream().map(StoredFiles::nameOfRecord));
     }
 
     /** An id such as {@code ../x} must not become a path in an auditor's archive. */
-    private static Stream<String> namesOf(SealRows.Stored stored) {
-        long seal = stored.seal();
-        String run = stored.run();
-        if (run.isEmpty()) {
-            return Stream.of(SealedFiles.seal(seal), SealedFiles.signature(seal), SealedFiles.events(seal));
-        }
-        return Stream.of(SealedFiles.record(Seal.isWord(run) ? run : Sha256.of(run)));
+    static String nameOfRecord(String run) {
+        return SealedFiles.record(Seal.isWord(run) ? run : Sha256.of(run));
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,7 +182,41 @@ class AlteredExportTest {
     }
 
     @Test
-    void wrongArgumentsAreNamed() throws IOException {
+    void anArchiveThatUnpacksOtherwiseThanItsIndexSaysIsNotIntact() throws IOException {
+        // only the first of the two places that name a file
+        Path zip = auditor.zip(export);
+        String bytes = Files.readString(zip, StandardCharsets.ISO_8859_1);
+        Files.writeString(zip, bytes.replaceFirst("run-b1.json", "run-b2.json"), StandardCharsets.ISO_8859_1);
+        assertThat(auditor.command(zip).firstLine()).startsWith("BROKEN: File records/run-b2.json was changed.");
+
+        // no seal covers the script, and unzip would put it in the place of a record
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
+            for (var file : export.entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
+                if (file.getKey().equals("verify.sh")) {
+                    entry.setExtra("up\30\0\1crc_records/run-b1.json".getBytes(StandardCharsets.ISO_8859_1));
+                }
+                out.putNextEntry(entry);
+                out.write(file.getValue().getBytes(StandardCharsets.ISO_8859_1));
+            }
+        }
+        assertThat(auditor.command(zip).firstLine()).startsWith("BROKEN: File verify.sh was changed.");
+    }
+
+    @Test
+    void bothNameAnUnfinishedLastLineAlike() throws Exception {
+        String events = export.get("events/2.jsonl");
+        String last = events.lines().reduce((one, next) -> next).orElseThrow().replaceFirst("\\D*(\\d+).*", "$1");
+
+        export.put("events/2.jsonl", events.substring(0, events.length() - 1));
+        assertBothSay(auditor.folder(export), "event " + last + " was changed");
+
+        export.put("events/2.jsonl", events + "{");
+        assertBothSay(auditor.folder(export), "line 14 of events/2.jsonl was added");
+    }
+
+    @Test
+    void wrongArgumentsAreNamed() throws Exception {
         Path zip = auditor.zip(export);
         Path expiring = Files.writeString(
                 desk.resolve("expiring"), export.get("allowed_signers").replace("\" ", "\",valid-before=\"2020\" "));
@@ -188,11 +224,13 @@ class AlteredExportTest {
         assertThat(List.of(
                         auditor.command(zip, "--head", "abc"),
                         auditor.command(zip, "--signers", expiring.toString()),
+                        auditor.script(auditor.folder(export), signers, head.substring(1)),
                         auditor.command(desk.resolve("absent"))))
                 .allMatch(verdict -> verdict.exit() == 2)
                 .satisfiesExactly(
                         verdict -> assertThat(verdict.output()).contains("'abc'"),
                         verdict -> assertThat(verdict.output()).contains("expiring", "line 1"),
+                        verdict -> assertThat(verdict.output()).contains("64 characters"),
                         verdict -> assertThat(verdict.output()).contains("absent"));
     }
 }

@@ -16,9 +16,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
 import org.camunda.bpm.engine.RepositoryService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -117,6 +120,7 @@ class SealIT extends WithPages implements TidyUpRuns {
     @Test
     void aChangeInTheDatabaseIsNamedAndReportedOnce() {
         await().atMost(PATIENCE).until(() -> state().verdict() == Verdict.INTACT);
+        long reports = reports();
         long event = TestRows.number(jdbc(), "select min(event_no) from sealed_event");
 
         execute("update audit_event set forced = not forced where no = ?", event);
@@ -126,14 +130,43 @@ class SealIT extends WithPages implements TidyUpRuns {
         assertThat(state().verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(state().faults()).singleElement().asString().contains("Event " + event + " ");
         await().atMost(PATIENCE).until(() -> !noticesWith("Event " + event).isEmpty());
-        assertThat(TestRows.number(jdbc(), "select count(*) from matter where subject like 'seal-broken%'"))
-                .isOne();
+        assertThat(reports()).isEqualTo(reports + 1);
 
         execute("update audit_event set forced = not forced where no = ?", event);
         verifyAgain();
 
         assertThat(state().verdict()).isEqualTo(Verdict.INTACT);
         assertThat(state().trouble()).isEmpty();
+    }
+
+    @Test
+    void noRunWaitsForASealAndANewEnginesKeyIsUnknownUntilItIsCopied(@TempDir Path keys) throws IOException {
+        await().atMost(PATIENCE).until(() -> state().verdict() == Verdict.INTACT);
+        SealingEngine west = new SealingEngine(bean(DataSource.class), keys, "west", Clock.systemUTC());
+        west.ended.put("run-of-west", "{}");
+        west.beforeCommit = () -> assertThat(CompletableFuture.runAsync(() -> {
+                    String run = start("while both engines hang");
+                    recordOutput(run, "df", "full");
+                    finish(run);
+                }))
+                .succeedsWithin(PATIENCE);
+
+        // this engine cannot seal, and the other hangs in the transaction of its seal
+        synchronized (bean(Sealer.class)) {
+            west.seal();
+        }
+        verifyAgain();
+
+        await().atMost(PATIENCE).until(() -> state().verdict() == Verdict.UNKNOWN_KEY);
+        assertThat(get("aude", "/audit").body()).contains("engine west", ".pub").doesNotContain("is broken");
+        await().atMost(PATIENCE).until(() -> !noticesWith("unknown key").isEmpty());
+        assertThat(noticesWith("unknown key")).noneMatch(notice -> notice.contains("is broken"));
+
+        west.copyKeyTo(bean(SealFolder.class));
+
+        await().atMost(PATIENCE)
+                .until(() ->
+                        state().verdict() == Verdict.INTACT && state().trouble().isEmpty());
     }
 
     @Test
@@ -156,7 +189,13 @@ class SealIT extends WithPages implements TidyUpRuns {
         assertThat(bytes("aude", "/audit/export.zip").statusCode()).isEqualTo(200);
     }
 
+    private long reports() {
+        return TestRows.number(jdbc(), "select count(*) from matter where subject like 'seal-broken%'");
+    }
+
     private void verifyAgain() {
+        // one that is running may have missed the test's change
+        await().atMost(PATIENCE).until(() -> !state().verifying());
         assertThat(post("aude", "/audit/verify", "").statusCode()).isEqualTo(303);
         await().atMost(PATIENCE).until(() -> !state().verifying());
     }

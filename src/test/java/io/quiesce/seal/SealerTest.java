@@ -1,31 +1,38 @@
 package io.quiesce.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.seal.chain.Seal;
 import io.quiesce.transcript.TestRows;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Sealing, and what the verification finds after somebody has written to the database. */
 class SealerTest {
@@ -49,7 +56,10 @@ class SealerTest {
     private long second;
 
     DataSource emptyTables() {
-        return TestRows.migratedDatabase();
+        DataSource h2 = TestRows.migratedDatabase();
+        // one engine waits for another's seal, which may take longer than H2's two seconds on a busy machine
+        JdbcClient.create(h2).sql("set default_lock_timeout 60000").update();
+        return h2;
     }
 
     /** One seal with a record, and with events whose numbers have a gap. */
@@ -206,14 +216,14 @@ class SealerTest {
         west.sealer.sealRemoval(List.of("run-1"));
         assertThat(east.faults()).containsExactly("UNKNOWN_KEY seal 2");
         assertThat(east.export().get("allowed_signers")).hasLineCount(1);
+        assertThat(east.chain.verify().lacksOnlyKeys()).isTrue();
+        execute("update audit_event set forced = not forced where no = " + first);
+        assertThat(east.chain.verify().lacksOnlyKeys()).isFalse();
+        execute("update audit_event set forced = not forced where no = " + first);
 
-        try (Stream<Path> files = Files.list(keys.resolve("west"))) {
-            Path pub = files.filter(file -> file.toString().endsWith(".pub"))
-                    .findFirst()
-                    .orElseThrow();
-            Files.copy(pub, keys.resolve("east").resolve(pub.getFileName()));
-        }
+        Path copy = west.copyKeyTo(east.folder);
 
+        assertThat(Files.getPosixFilePermissions(copy)).contains(PosixFilePermission.OTHERS_READ);
         assertThat(east.faults()).isEmpty();
         assertThat(east.export().get("allowed_signers")).hasLineCount(2);
     }
@@ -230,6 +240,57 @@ class SealerTest {
 
         assertThat(east.faults()).isEmpty();
         assertThat(east.chain.verify().keys()).hasSize(2);
+    }
+
+    @Test
+    void theSlowerOfTwoEnginesDropsItsSealAndTriesAgain() throws IOException {
+        SealingEngine west = new SealingEngine(database, keys.resolve("east"), "west", clock);
+        east.ended.put("run-2", "{}");
+        east.record("seen by both");
+        east.beforeRecord = west::seal;
+
+        assertThat(east.sealer.sealPending()).isTrue();
+        assertThat(east.export()).doesNotContainKeys("seals/3.txt", "records/run-2.json");
+        east.seal();
+
+        assertThat(east.export().get("seals/2.txt")).contains("engine west");
+        assertThat(east.export().get("seals/3.txt")).contains("engine east", " run-2\n");
+        assertThat(east.faults()).isEmpty();
+    }
+
+    @Test
+    void anExportHasTheSealOfARemovalThatOvertakesIt() throws IOException {
+        copyFirstEvent(500);
+        east.seal();
+
+        // the export has listed the record, and is still writing the long seal
+        Map<String, String> export = east.export(new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int from, int length) {
+                assertThatNoException().isThrownBy(() -> east.sealer.sealRemoval(List.of("run-1")));
+                super.write(bytes, from, length);
+            }
+        });
+
+        assertThat(export).doesNotContainKey("records/run-1.json");
+        assertThat(export.get("seals/3.txt")).endsWith("removed run-1\n");
+    }
+
+    @Test
+    void aMarkInTheDatabaseKeepsNoRecordOutOfTheExport() throws IOException {
+        execute("update sealed_run set removed = true");
+
+        assertThat(east.export()).containsKey("records/run-1.json");
+    }
+
+    @Test
+    void aLongChainIsListedWithoutAGap() {
+        execute(LongStream.rangeClosed(2, 2_001)
+                .mapToObj("(%d, current_timestamp, '', '', 0, 0, 0)"::formatted)
+                .collect(Collectors.joining(", ", "insert into seal values ", "")));
+
+        assertThat(east.rows.seals(0, 2_001).toList())
+                .isEqualTo(LongStream.rangeClosed(1, 2_001).boxed().toList());
     }
 
     @Test
@@ -282,10 +343,7 @@ class SealerTest {
 
     @Test
     void aBacklogIsSealedInBatchesPastARecordThatCannotBeRead() throws IOException {
-        execute(COPY.formatted(gap, first)
-                .replace("(no, ", "(")
-                .replace("select " + gap + ", ", "select ")
-                .replace("from audit_event", "from audit_event, " + rowsOf(Seal.MAX_EVENTS + 1)));
+        copyFirstEvent(Seal.MAX_EVENTS + 1);
         east.ended.put("broken", SealingEngine.UNREADABLE);
         east.ended.put("odd\nremoved run-1", "{}");
         byte[] noise = new byte[700_000];
@@ -306,7 +364,12 @@ class SealerTest {
                 .isTrue();
     }
 
-    private static String rowsOf(int count) {
-        return "(values (0)" + ", (0)".repeat(count - 1) + ") as copies (copy)";
+    private void copyFirstEvent(int count) {
+        execute(COPY.formatted(gap, first)
+                .replace("(no, ", "(")
+                .replace("select " + gap + ", ", "select ")
+                .replace(
+                        "from audit_event",
+                        "from audit_event, (values (0)" + ", (0)".repeat(count - 1) + ") as copies (copy)"));
     }
 }

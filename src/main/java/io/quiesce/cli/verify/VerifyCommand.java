@@ -5,7 +5,6 @@ import io.quiesce.cli.Console;
 import io.quiesce.cli.Exit;
 import io.quiesce.cli.Text;
 import io.quiesce.seal.chain.AuditExport;
-import io.quiesce.seal.chain.ChainVerifier;
 import io.quiesce.seal.chain.Seal;
 import io.quiesce.seal.chain.SealFault;
 import io.quiesce.seal.chain.SealedFiles;
@@ -14,6 +13,7 @@ import io.quiesce.seal.chain.Stamp;
 import io.quiesce.seal.chain.Verification;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -68,18 +69,20 @@ public final class VerifyCommand implements Callable<Integer> {
             throw CommandFailure.usage("There is no %s. Name the export, or its folder.".formatted(path));
         }
         try (AuditExport export = new AuditExport(path)) {
-            Verification result = ChainVerifier.verify(export, trusted(export), Optional.ofNullable(head));
+            Verification result = export.verify(trusted(export), Optional.ofNullable(head));
             print(result);
             return result.faults().isEmpty() ? Exit.OK : Exit.FAULT;
-        } catch (IOException | IllegalArgumentException damaged) {
+        } catch (IOException | UncheckedIOException | IllegalArgumentException damaged) {
             throw CommandFailure.fault("The export %s cannot be read: %s".formatted(path, damaged));
         }
     }
 
     private Set<Signer> trusted(AuditExport export) throws IOException {
         Path file = signers;
-        if (file == null && !export.names().contains(SealedFiles.SIGNERS)) {
-            throw CommandFailure.usage("%s has no allowed_signers. Is it an audit export?".formatted(path));
+        try (Stream<String> names = export.names()) {
+            if (file == null && names.noneMatch(SealedFiles.SIGNERS::equals)) {
+                throw CommandFailure.usage("%s has no allowed_signers. Is it an audit export?".formatted(path));
+            }
         }
         try (InputStream in = file == null ? export.open(SealedFiles.SIGNERS) : Files.newInputStream(file)) {
             return Signer.parseAllowed(new String(in.readNBytes(MAX_SIGNERS_BYTES), StandardCharsets.UTF_8));

@@ -20,7 +20,7 @@ public record SealHeadline(SealState state, PageTime time) {
         if (state.verdict() == Verdict.BROKEN) {
             return "bad";
         }
-        if (!state.trouble().isEmpty()) {
+        if (state.verdict() == Verdict.UNKNOWN_KEY || !state.trouble().isEmpty()) {
             return "waits";
         }
         return isVerified() ? "good" : "over";
@@ -45,6 +45,9 @@ public record SealHeadline(SealState state, PageTime time) {
         Stamp last = state.last();
         if (state.verdict() == Verdict.BROKEN) {
             return "The seal of the audit log is broken.";
+        }
+        if (state.verdict() == Verdict.UNKNOWN_KEY) {
+            return "The audit log has a seal with an unknown key.";
         }
         if (last == null) {
             return "The audit log is not sealed yet.";

@@ -20,9 +20,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class ChainVerifier {
     private final SealedFiles files;
     private final Set<Signer> trusted;
     private final List<SealFault> faults = new ArrayList<>();
-    private final Set<String> present = new LinkedHashSet<>();
+    private final FileNames present = new FileNames();
     private final Set<Signer> signers = new LinkedHashSet<>();
     private final Set<String> sealedRuns = new LinkedHashSet<>();
     private final Set<String> removedRuns = new HashSet<>();
@@ -58,7 +59,15 @@ public final class ChainVerifier {
     private Verification verify(Optional<String> expectedHash) throws IOException {
         boolean reached = expectedHash.isEmpty();
         long last = 0;
-        for (long number : listFiles()) {
+        try (Stream<String> names = files.names()) {
+            names.forEach(this::checkName);
+        }
+        // an empty chain proves nothing, so seal 1 is always due
+        PrimitiveIterator.OfLong numbers = LongStream.concat(
+                        LongStream.of(1), present.seals().filter(number -> number > 1))
+                .iterator();
+        while (numbers.hasNext()) {
+            long number = numbers.nextLong();
             if (number > last + 1) {
                 String further = number > last + 2 ? "So are the seals up to " + (number - 1) + "." : "";
                 add(new SealFault(MISSING, "seal " + (last + 1), further));
@@ -75,31 +84,25 @@ public final class ChainVerifier {
         return new Verification(faults, head, events, records, removedRuns.size(), keys);
     }
 
-    /** Returns the numbers of the seals that have a file. An empty chain proves nothing, so 1 is always among them. */
-    private SortedSet<Long> listFiles() throws IOException {
-        SortedSet<Long> numbers = new TreeSet<>(Set.of(1L));
-        for (String name : files.names()) {
-            Optional<Long> number = SealedFiles.numberIn(name);
-            number.ifPresent(numbers::add);
-            boolean known = number.isPresent()
-                    || SealedFiles.runIn(name).isPresent()
-                    || name.equals(SealedFiles.SIGNERS)
-                    || name.equals(SealedFiles.SCRIPT);
-            // an archive can hold a name twice, and each program picks another one
-            if (!known || !present.add(name)) {
-                add(new SealFault(ADDED, "file " + printable(name)));
-            }
+    private void checkName(String name) {
+        boolean known = SealedFiles.numberIn(name).isPresent()
+                || SealedFiles.runIn(name).isPresent()
+                || name.equals(SealedFiles.SIGNERS)
+                || name.equals(SealedFiles.SCRIPT);
+        // an archive can hold a name twice, and each program picks another one
+        if (!known || !present.add(name)) {
+            add(new SealFault(ADDED, file(name)));
         }
-        return numbers;
     }
 
-    private static String printable(String name) {
-        return name.substring(0, Math.min(name.length(), 100)).replaceAll("[^!-~]", "?");
+    /** Names a file in a way that is safe to print. */
+    static String file(String name) {
+        return "file " + name.substring(0, Math.min(name.length(), 100)).replaceAll("[^!-~]", "?");
     }
 
     private void checkSeal(long number) throws IOException {
         String subject = "seal " + number;
-        if (!present.containsAll(List.of(SealedFiles.seal(number), SealedFiles.signature(number)))) {
+        if (!present.contains(SealedFiles.seal(number)) || !present.contains(SealedFiles.signature(number))) {
             add(new SealFault(MISSING, subject));
             return;
         }
@@ -171,8 +174,7 @@ public final class ChainVerifier {
         sealedRuns.stream()
                 .filter(run -> !present.contains(SealedFiles.record(run)) && !removedRuns.contains(run))
                 .forEach(run -> add(new SealFault(MISSING, recordOf(run))));
-        present.stream()
-                .flatMap(name -> SealedFiles.runIn(name).stream())
+        present.runs()
                 .filter(run -> allSealsRead && !sealedRuns.contains(run))
                 .forEach(run -> add(new SealFault(ADDED, recordOf(run))));
     }

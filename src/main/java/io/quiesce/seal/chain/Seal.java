@@ -31,7 +31,9 @@ public record Seal(
 
     public static final int MAX_EVENTS = 1_000;
 
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+    /** It becomes the name of a file, which must not be hidden. */
+    static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,63}");
+
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
     public record Entry(String hash, String name) {

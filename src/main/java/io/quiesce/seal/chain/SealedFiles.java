@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files of a chain, whether in a zip archive, a folder or the database. Their names and bytes are not trusted. */
 public interface SealedFiles {
@@ -14,9 +15,10 @@ public interface SealedFiles {
     String SCRIPT = "verify.sh";
 
     Pattern OF_SEAL = Pattern.compile("seals/([1-9]\\d{0,8})\\.txt(?:\\.sig)?|events/([1-9]\\d{0,8})\\.jsonl");
-    Pattern OF_RUN = Pattern.compile("records/([A-Za-z0-9._-]{1,64})\\.json");
+    Pattern OF_RUN = Pattern.compile("records/(" + Seal.WORD + ")\\.json");
 
-    List<String> names() throws IOException;
+    /** May be millions, so do not collect them. The caller closes the stream. */
+    Stream<String> names() throws IOException;
 
     /** Opens one of the {@link #names}. Reading throws a {@link java.util.zip.ZipException} if the data is damaged. */
     InputStream open(String name) throws IOException;
@@ -31,6 +33,10 @@ public interface SealedFiles {
 
     static String events(long number) {
         return "events/" + number + ".jsonl";
+    }
+
+    static List<String> ofSeal(long number) {
+        return List.of(seal(number), signature(number), events(number));
     }
 
     static String record(String run) {

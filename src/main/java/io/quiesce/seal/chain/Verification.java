@@ -21,4 +21,15 @@ public record Verification(
         faults = faults.stream().limit(MAX_FAULTS).toList();
         keys = List.copyOf(keys);
     }
+
+    /** Whether trusting further keys would make the chain intact. A full list of faults may hide others. */
+    public boolean lacksOnlyKeys() {
+        return !faults.isEmpty()
+                && faults.size() < MAX_FAULTS
+                && faults.stream().allMatch(fault -> fault.kind() == SealFault.Kind.UNKNOWN_KEY);
+    }
+
+    public Verification with(List<SealFault> otherFaults) {
+        return new Verification(otherFaults, head, events, records, removedRuns, keys);
+    }
 }

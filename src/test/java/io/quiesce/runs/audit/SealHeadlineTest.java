@@ -53,6 +53,15 @@ class SealHeadlineTest {
     }
 
     @Test
+    void anUnknownKeyIsNeitherGoodNorBroken() {
+        SealHeadline headline = of(Verdict.UNKNOWN_KEY, NEWEST, NEWEST, List.of("Seal 2 has it."), "");
+
+        assertThat(headline.tone()).isEqualTo("waits");
+        assertThat(headline.sentence()).contains("unknown key");
+        assertThat(headline.faults()).containsExactly("Seal 2 has it.");
+    }
+
+    @Test
     void warnsIfSealingFails() {
         SealHeadline headline = of(Verdict.INTACT, NEWEST, NEWEST, List.of(), "The disk is full.");
 
