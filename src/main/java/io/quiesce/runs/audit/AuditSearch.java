@@ -21,8 +21,9 @@ import org.springframework.stereotype.Component;
 /**
  * Finds entries of the audit log, newest first. Thread-safe.
  *
- * <p>A page takes the same time however long the log is. Counts stop at {@link #MAX_COUNTED}. A search that no single
- * index answers covers the {@link #RECENT} newest entries of its period and says so, unless it asks for the whole.
+ * <p>Indexes answer every filter but the text, and counts stop at {@link #MAX_COUNTED}. If the other filters leave more
+ * entries than that, a search by text covers the {@link #RECENT} newest of its period and says so, unless it asks for
+ * the whole.
  */
 @Component
 public final class AuditSearch {
@@ -82,7 +83,7 @@ public final class AuditSearch {
     }
 
     private Optional<Instant> searchLimit(AuditQuery query) {
-        if (query.has("whole") || IndexWalk.needsNoRows(query)) {
+        if (query.has("whole") || !query.has("text")) {
             return Optional.empty();
         }
         return jdbc.sql("select happened_at from audit_event where happened_at >= ? and happened_at < ?"

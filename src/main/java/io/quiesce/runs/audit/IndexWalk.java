@@ -44,59 +44,62 @@ final class IndexWalk {
     private @Nullable Position last;
     private boolean exhausted;
 
-    /** @param column the first column of the index; empty for the index of categories */
-    private IndexWalk(JdbcClient jdbc, AuditQuery query, String column, Object value, AuditCategory category) {
+    /** @param filter the filter that picks the index; empty for the index of categories */
+    private IndexWalk(JdbcClient jdbc, AuditQuery query, String filter, String column, AuditCategory category) {
         this.jdbc = jdbc;
         this.category = category;
-        // H2 reads an index in order only if the clause names its constant columns too
-        this.order = (column.isEmpty() ? "" : column + ", ") + "category, happened_at desc, no desc";
-        if (!column.isEmpty()) {
-            where(column + " = ?", value);
+        List<String> others = new ArrayList<>(filters(query).skip(1).toList());
+        List<String> constant = new ArrayList<>();
+        if (!filter.isEmpty()) {
+            constant.add(column);
+            where(column + " = ?", filter.equals("forced") ? Boolean.TRUE : query.value(filter));
         }
+        if (column.equals("person") && others.remove("cluster")) {
+            constant.add("cluster");
+            where("cluster = ?", query.value("cluster"));
+        }
+        constant.add("category");
         where("category = ?", category.value());
+        // H2 reads an index in order only if the clause names its constant columns too
+        this.order = String.join(", ", constant) + ", happened_at desc, no desc";
         query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
         query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
+        others.forEach(other -> check(other, query.value(other)));
     }
 
     /** Returns the walks that together find all matches, in every category. */
     static List<IndexWalk> overMatches(JdbcClient jdbc, AuditQuery query) {
         List<IndexWalk> walks = overCandidates(jdbc, query);
-        walks.forEach(walk -> walk.checkRows(query));
+        walks.forEach(walk -> walk.checkWords(query));
         return walks;
     }
 
-    /** Returns the walks over the entries that the index alone cannot rule out. */
+    /** Returns the walks over the entries that match all filters but the text. They read only indexes. */
     static List<IndexWalk> overCandidates(JdbcClient jdbc, AuditQuery query) {
         String filter = filters(query).findFirst().orElse("");
-        Object value = filter.equals("forced") ? Boolean.TRUE : query.value(filter);
         List<IndexWalk> walks = new ArrayList<>();
         for (String column : filter.equals("person") ? List.of("person", "second_person") : List.of(filter)) {
             for (AuditCategory category : AuditCategory.values()) {
-                walks.add(new IndexWalk(jdbc, query, column, value, category));
+                walks.add(new IndexWalk(jdbc, query, filter, column, category));
             }
         }
         return walks;
-    }
-
-    /** Whether one index answers the search, so that its cost does not grow with the log. */
-    static boolean needsNoRows(AuditQuery query) {
-        return !query.has("text") && filters(query).count() <= 1;
     }
 
     private static Stream<String> filters(AuditQuery query) {
         return INDEXED.stream().filter(query::has);
     }
 
-    private void checkRows(AuditQuery query) {
-        // appending '' keeps the database from choosing that column's index, which has another order
-        filters(query).skip(1).forEach(filter -> {
-            String value = query.value(filter);
-            if (filter.equals("person")) {
-                where("(person || '' = ? or second_person || '' = ?)", value, value);
-            } else {
-                where(filter + " || '' = ?", value);
-            }
-        });
+    /** Appending '' keeps the database from choosing that column's index, which has another order. */
+    private void check(String filter, String value) {
+        if (filter.equals("person")) {
+            where("(person || '' = ? or second_person || '' = ?)", value, value);
+        } else {
+            where(filter + " || '' = ?", value);
+        }
+    }
+
+    private void checkWords(AuditQuery query) {
         for (String word : query.words()) {
             String pattern = "%" + word.replaceAll("[!%_]", "!$0") + "%";
             where(

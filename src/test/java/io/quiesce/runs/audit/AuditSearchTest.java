@@ -121,6 +121,24 @@ class AuditSearchTest {
         assertThat(exported(query("text", "CHG-1011"))).containsExactly(1L);
     }
 
+    @Test
+    void combinedFiltersFindOldEntriesHoweverManyOthersMatchOneOfThem() {
+        record(30, event(AuditKind.FORCED, "olga", "asked", "edge", "ed-1").asForced());
+        record(
+                31,
+                event(AuditKind.FORCED, "otto", "confirmed", "edge", "ed-1")
+                        .withSecondPerson("olga")
+                        .asForced());
+        fill(AuditSearch.RECENT + 1);
+        jdbc.sql("update audit_event set forced = true, node = 'ed-1' where cluster = ''")
+                .update();
+
+        assertThat(texts("person", "olga", "cluster", "edge")).containsExactly("asked", "confirmed");
+        assertThat(texts("forced", "yes", "cluster", "edge")).containsExactly("asked", "confirmed");
+        assertThat(texts("node", "ed-1", "person", "otto")).containsExactly("confirmed");
+        assertThat(texts("person", "olga", "cluster", "edge", "text", "ask")).containsExactly("asked");
+    }
+
     private static AuditEvent event(AuditKind kind, String person, String text, String cluster, String node) {
         return AuditEvent.of(kind, person, text).withCluster(cluster).withNode(node);
     }

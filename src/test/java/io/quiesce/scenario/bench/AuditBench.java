@@ -158,6 +158,8 @@ class AuditBench {
         searches.put("a rare word", number -> "text=CHG-" + (9_999 - number));
         searches.put("a common word", number -> "text=the&to=" + day.apply(number));
         searches.put("forced, in a cluster", number -> "forced=yes&cluster=cluster-" + number % 10);
+        searches.put("a person in a cluster", number -> "person=operator&cluster=cluster-" + number % 11);
+        searches.put("a person on a node", number -> "person=person-" + number + "&node=node-" + number * 7);
         searches.put(
                 "a person, a cluster and a word", number -> "person=operator&text=rack&cluster=cluster-" + number % 10);
         return searches;
