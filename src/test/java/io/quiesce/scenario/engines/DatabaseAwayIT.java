@@ -11,6 +11,7 @@ import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,8 +32,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestMethodOrder(OrderAnnotation.class)
 class DatabaseAwayIT {
 
-    /** The time in which commands that were already sent may still finish. */
-    private static final Duration GRACE = Duration.ofSeconds(7);
+    /** Commands that were already sent may still finish, and a sweep every 10 s removes the directories of ended ones. */
+    private static final Duration GRACE = Duration.ofSeconds(20);
 
     private static final Duration OUTAGE = Duration.ofMinutes(1);
     private static final Duration BACK_WITHIN = Duration.ofSeconds(45);
@@ -65,6 +66,7 @@ class DatabaseAwayIT {
 
     @BeforeEach
     void reset() {
+        wire.mend();
         shared.reset();
     }
 
@@ -87,10 +89,10 @@ class DatabaseAwayIT {
 
         await().pollDelay(GRACE).atMost(GRACE.multipliedBy(3)).until(() -> true);
         long lines = shared.lines();
-        int heard = shared.heard();
+        List<String> heard = shared.heard();
         await().pollDelay(OUTAGE.minus(GRACE)).atMost(OUTAGE.plusSeconds(5)).until(() -> true);
         assertThat(shared.lines()).as("lines in the transcript").isEqualTo(lines);
-        assertThat(shared.heard()).as("what the hosts were sent").isEqualTo(heard);
+        assertThat(shared.heard()).as("what the hosts were sent").containsExactlyElementsOf(heard);
         shared.assertEveryCommandHasItsLine();
         wire.mend();
 

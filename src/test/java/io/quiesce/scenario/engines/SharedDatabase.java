@@ -131,11 +131,9 @@ public final class SharedDatabase implements AutoCloseable {
         return jdbc.sql("select count(*) from command").query(Long.class).single();
     }
 
-    /** How many commands were sent, as the hosts say. */
-    int heard() {
-        return hosts.nodes().stream()
-                .mapToInt(node -> hosts.journal(node).size())
-                .sum();
+    /** The commands that were sent, as the hosts say. */
+    List<String> heard() {
+        return hosts.nodes().stream().flatMap(node -> hosts.journal(node).stream()).toList();
     }
 
     /** Returns the database's time. All processes of the test share that clock. */
