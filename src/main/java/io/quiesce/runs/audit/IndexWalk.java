@@ -135,7 +135,8 @@ final class IndexWalk {
                 all.add("happened_at <= ? and (happened_at < ? or no < ?)");
                 parameters.addAll(List.of(after.at(), after.at(), after.no()));
             });
-            int size = AuditSearch.MAX_COUNTED + 1;
+            // only a batch that starts at the newest entry is counted
+            int size = (last == null ? AuditSearch.MAX_COUNTED : AuditSearch.PAGE) + 1;
             batch.addAll(jdbc.sql("select happened_at, no from audit_event where %s order by %s limit %s"
                             .formatted(String.join(" and ", all), order, size))
                     .params(parameters)
