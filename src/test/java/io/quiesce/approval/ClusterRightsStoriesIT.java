@@ -85,7 +85,8 @@ class ClusterRightsStoriesIT extends ReservedClusterStory {
 
     @Test
     void thePagesSayWhoMayAnswerAndOfferOthersNoButton() {
-        assertThat(page("operator", "/")).doesNotContain("/start/hosts-");
+        assertThat(page("operator", "/")).doesNotContain("/start/hosts-").contains("Only members of start may");
+        assertThat(page("auditor", "/")).doesNotContain("Only members of");
         assertThat(page(member("operator", "start"), "/"))
                 .contains("/start/hosts-shutdown?cluster=hosts")
                 .doesNotContain("/start/site-");

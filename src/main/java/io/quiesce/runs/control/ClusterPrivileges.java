@@ -91,6 +91,11 @@ public final class ClusterPrivileges {
         return allow(visitor, Privilege.START, cluster);
     }
 
+    /** Returns why a visitor whose role may start runs cannot start one here; empty for everybody else. */
+    public String whyNoStart(Visitor visitor, String cluster) {
+        return visitor.mayStart() ? refusal(visitor, Privilege.START, cluster).orElse("") : "";
+    }
+
     public boolean mayHold(Visitor visitor, String cluster) {
         return allow(visitor, Privilege.HOLD, cluster);
     }
