@@ -86,12 +86,14 @@ final class RunEnd {
                     leases.release(runId);
                 }
                 String outcome = Objects.toString(process.getVariable("outcome"), "");
-                boolean good = isGood(process, outcome);
+                Optional<EndEvent> end = endEvent(process, outcome);
+                boolean good = end.flatMap(reached -> ExtensionProperty.of(reached, "result"))
+                        .equals(Optional.of("good"));
                 children.keepEnd(runId, outcome, good);
                 if (good && !lease.settings().containsKey(NodeSelector.NODE)) {
                     times.keep(lease);
                 }
-                recordEnd(lease, outcome, good);
+                recordEnd(lease, outcome, end.map(EndEvent::getName).orElse(outcome), good);
                 log.info("run {} of {} on {} ended: {}", runId, lease.runbook(), lease.cluster(), outcome);
             } else {
                 Respondent person = Respondent.current(process.getProcessEngineServices());
@@ -100,17 +102,17 @@ final class RunEnd {
         });
     }
 
-    private void recordEnd(Lease lease, String outcome, boolean good) {
-        audit.record(AuditEvent.of(AuditKind.RUN_ENDED, lease.person(), ("The run ended: " + outcome).strip())
+    private void recordEnd(Lease lease, String outcome, String name, boolean good) {
+        audit.record(AuditEvent.of(
+                        AuditKind.RUN_ENDED, lease.person(), ("The run ended: " + name.replaceAll("\\s+", " ")).strip())
                 .withRun(lease.runId())
                 .with("outcome", outcome)
                 .with("good", good));
     }
 
-    private static boolean isGood(ExecutionEntity process, String outcome) {
+    private static Optional<EndEvent> endEvent(ExecutionEntity process, String outcome) {
         ModelElementInstance reached = process.getBpmnModelInstance().getModelElementById(outcome);
-        return reached instanceof EndEvent end
-                && ExtensionProperty.of(end, "result").equals(Optional.of("good"));
+        return reached instanceof EndEvent end ? Optional.of(end) : Optional.empty();
     }
 
     private static boolean reachedAnEnd(ExecutionEntity process) {
@@ -135,7 +137,7 @@ final class RunEnd {
                     .withRun(lease.runId())
                     .withComment(Objects.toString(reason, "")));
         } else {
-            recordEnd(lease, UndrawnAbort.OUTCOME, false);
+            recordEnd(lease, UndrawnAbort.OUTCOME, UndrawnAbort.OUTCOME, false);
         }
         work.beginBeside(lease.runId(), lease.runbook(), CLEAN_UP, lease.person());
     }

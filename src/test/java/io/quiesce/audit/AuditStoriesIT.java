@@ -104,10 +104,29 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         assertThat(forced.comment()).isEqualTo("as the story goes");
         assertThat(forced.detail("secondComment")).isEqualTo("as the story goes");
         assertThat(forced.detail("objects")).contains("db-1", "db-2");
+        assertThat(forced.text()).isEqualTo("Forced 'Skip' for Gate on db-1, Gate on db-2 at 'Gate'");
+        assertThat(events(AuditKind.RUN_ENDED).get(0).text()).isEqualTo("The run ended: Hosts are off");
         assertThat(events(AuditKind.HOST_CHANGED)).extracting(AuditEntry::node).contains("db-1", "db-2");
         assertThat(events().subList(1, events().size()))
                 .extracting(AuditEntry::runId, AuditEntry::cluster)
                 .containsOnly(tuple(run.id(), hosts.name()));
+        assertThat(events().toString()).doesNotContain("zq says");
+    }
+
+    @Test
+    void aForcedWaitIsNamedWithWhatWasLeft() throws IOException {
+        disks.set(2);
+        String[] inputs = {"nodes", "all", "ask", "first", "command", "check-disks", "left", "check"};
+        StoryRun run = start(new EditedRunbook(SHUTDOWN)
+                .call("Start_Approved", "Clients", "wait-until", inputs)
+                .deploy(engine()));
+
+        run.approve().force("Task_DecideLongWait", "proceed");
+        run.endsAt("End_HostsAreOff");
+
+        AuditEntry forced = events(AuditKind.FORCED).get(0);
+        assertThat(forced.text()).endsWith(" at 'Clients', with 1 left");
+        assertThat(List.of(forced.detail("at"), forced.detail("left"))).containsExactly("Clients", "1");
         assertThat(events().toString()).doesNotContain("zq says");
     }
 

@@ -53,6 +53,20 @@ public final class DecisionEvents {
             return Json.parse(shown).orElse(MissingNode.getInstance()).path(variable);
         }
 
+        /** The name of the step that failed, or of the wait; empty if the form showed neither. */
+        String place() {
+            return shown("failure")
+                    .path("step")
+                    .asText(shown("drain").path("title").asText(""));
+        }
+
+        /** How many objects a wait was still waiting for; empty for any other question. */
+        String left() {
+            return shown("failure").has("step")
+                    ? ""
+                    : shown("drain").path("left").asText("");
+        }
+
         AuditEvent event(AuditKind kind, String text) {
             return AuditEvent.of(kind, person, text).withComment(comment).with("choice", choice);
         }
@@ -87,7 +101,7 @@ public final class DecisionEvents {
             return about(row.event(AuditKind.FORCE_REQUESTED, "Asked to force " + choice(row, scope)), row, scope);
         }
         String text = row.choice().equals(Decision.SKIP) && !scope.objects().isEmpty()
-                ? "Skipped " + names(scope)
+                ? "Skipped " + names(scope) + circumstances(row)
                 : "Chose " + choice(row, scope);
         AuditEvent event = about(row.event(AuditKind.DECISION, text), row, scope);
         return OVERRIDING.contains(row.choice()) ? event.asForced() : event;
@@ -166,7 +180,12 @@ public final class DecisionEvents {
 
     private static String choice(Row row, DecisionScope scope) {
         String choice = "'%s'".formatted(row.label().isEmpty() ? row.choice() : row.label());
-        return scope.objects().isEmpty() ? choice : choice + " for " + names(scope);
+        return (scope.objects().isEmpty() ? choice : choice + " for " + names(scope)) + circumstances(row);
+    }
+
+    private static String circumstances(Row row) {
+        return (row.place().isEmpty() ? "" : " at '%s'".formatted(row.place()))
+                + (row.left().isEmpty() ? "" : ", with %s left".formatted(row.left()));
     }
 
     private static String names(DecisionScope scope) {
@@ -185,6 +204,8 @@ public final class DecisionEvents {
         return event.withNode(onlyNode(scope.objects()))
                 .with("task", row.task())
                 .with("step", scope.step())
+                .with("at", row.place())
+                .with("left", row.left())
                 .with(
                         "objectCount",
                         scope.objects().isEmpty() ? "" : scope.objects().size())

@@ -133,7 +133,9 @@ public final class SharedDatabase implements AutoCloseable {
 
     /** The commands that were sent, as the hosts say. */
     List<String> heard() {
-        return hosts.nodes().stream().flatMap(node -> hosts.journal(node).stream()).toList();
+        return hosts.nodes().stream()
+                .flatMap(node -> hosts.journal(node).stream())
+                .toList();
     }
 
     /** Returns the database's time. All processes of the test share that clock. */
