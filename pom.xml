@@ -124,6 +124,22 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- The jar's launcher searches the libraries in this order for each class, so those of the commands come first. -->
+    <!-- the command line: parsing, help and Bash completion from one description -->
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+      <version>${picocli.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+    </dependency>
+
     <!-- the engine, Tasklist and Cockpit, REST -->
     <dependency>
       <groupId>org.camunda.bpm.springboot</groupId>
@@ -235,12 +251,6 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
       <version>${commons-csv.version}</version>
-    </dependency>
-    <!-- the command line: parsing, help and Bash completion from one description -->
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-      <version>${picocli.version}</version>
     </dependency>
     <dependency>
       <groupId>io.swagger.core.v3</groupId>
