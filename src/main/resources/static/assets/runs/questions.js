@@ -377,12 +377,11 @@ function inputFor({ type, required }, id) {
 }
 
 // Among several choices, the first that is available and forces nothing stands out.
-// Somebody who may not approve is not nudged to reject.
 function choiceClass(choice, choices) {
   if (choice.force) {
     return 'ask-force';
   }
-  const preferred = choices.find(each => !each.force && (!each.whyNot || each.value === 'approve'));
+  const preferred = choices.find(each => !each.force && !each.whyNot);
   return choice === preferred && choices.length > 1 ? 'ask-first' : 'ask-other';
 }
 
