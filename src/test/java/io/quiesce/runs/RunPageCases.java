@@ -2,6 +2,8 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.audit.AuditKind;
+import io.quiesce.lease.Leases;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +121,29 @@ interface RunPageCases extends TidyUpRuns {
 
         assertThat(answer.statusCode()).isEqualTo(status);
         assertThat(answer.body()).contains("&#39;" + named + "&#39;");
+    }
+
+    @Test
+    default void aStartThatTheEngineRefusesIsRecordedOnce() {
+        String holder = start("because");
+        lease(holder);
+        try {
+            long before = refusalsInAuditLog();
+
+            HttpResponse<String> page = post("olga", "/runs/remedy?cluster=ovs-lab&runbook=open-vstorage-restart", "");
+
+            assertThat(page.statusCode()).isEqualTo(409);
+            assertThat(refusalsInAuditLog()).isEqualTo(before + 1);
+        } finally {
+            bean(Leases.class).release(holder);
+        }
+    }
+
+    private long refusalsInAuditLog() {
+        return jdbc().sql("select count(*) from audit_event where kind = ?")
+                .param(AuditKind.REFUSED.value())
+                .query(Long.class)
+                .single();
     }
 
     @Test

@@ -66,7 +66,7 @@ public final class NextRunStarter {
                     .getId();
         } catch (RuntimeException e) {
             throw Refusal.among(e)
-                    .map(refusal -> (RuntimeException) RunRefused.notNow(String.valueOf(refusal.getMessage())))
+                    .map(refusal -> (RuntimeException) RunRefused.byEngine(String.valueOf(refusal.getMessage())))
                     .orElse(e);
         }
     }

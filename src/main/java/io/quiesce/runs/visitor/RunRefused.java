@@ -8,10 +8,16 @@ public final class RunRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final HttpStatus status;
+    private final boolean recorded;
 
     private RunRefused(HttpStatus status, String sentence) {
+        this(status, sentence, false);
+    }
+
+    private RunRefused(HttpStatus status, String sentence, boolean recorded) {
         super(sentence);
         this.status = status;
+        this.recorded = recorded;
     }
 
     public static RunRefused unknown(String what, Object id) {
@@ -36,6 +42,15 @@ public final class RunRefused extends RuntimeException {
 
     public static RunRefused notNow(String sentence) {
         return new RunRefused(HttpStatus.CONFLICT, sentence);
+    }
+
+    /** Passes on a refusal of the engine, which has recorded the attempt. */
+    public static RunRefused byEngine(String sentence) {
+        return new RunRefused(HttpStatus.CONFLICT, sentence, true);
+    }
+
+    public boolean isRecorded() {
+        return recorded;
     }
 
     public HttpStatus status() {

@@ -38,7 +38,7 @@ final class PageRefusals {
     @ExceptionHandler
     ModelAndView refused(RunRefused refused, HttpServletRequest request, Visitor visitor, Model model) {
         boolean isAttempt = request.getMethod().equals("POST");
-        if (isAttempt) {
+        if (isAttempt && !refused.isRecorded()) {
             attempts.keep(Optional.empty(), visitor.person(), refused.sentence());
         }
         ModelAndView page = new ModelAndView("run-refused", refused.status());
