@@ -1,4 +1,4 @@
-// Puts the bar on a page that is not one of our templates: Camunda's applications and the lab.
+// The bar at the top of every page. Camunda's applications and the lab are not our templates, so they fetch it.
 
 import { urlOf } from './source.js';
 import { loadStyle } from './vendored.js';
@@ -12,6 +12,12 @@ export async function fetchBar() {
     throw new Error(`The bar could not be loaded: HTTP ${response.status}`);
   }
   return new DOMParser().parseFromString(await response.text(), 'text/html').querySelector('.q-top');
+}
+
+// Takes the number of open questions from a newer bar, or from a page that has one.
+export function showOpenQuestions(newer) {
+  const link = '.q-top nav a[href$="/questions"]';
+  document.querySelector(link)?.replaceChildren(...newer.querySelector(link)?.childNodes ?? []);
 }
 
 export async function showBar(bar) {

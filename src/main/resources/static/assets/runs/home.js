@@ -1,5 +1,6 @@
 // Keeps the front page or the list of questions up to date: fetches it regularly and swaps its content without a reload.
 
+import { showOpenQuestions } from './bar.js';
 import { byId, element, setText } from './elements.js';
 import { showTimes, localizeTimes, minute } from './words.js';
 
@@ -32,11 +33,6 @@ async function refresh() {
     lastHtml = next.innerHTML;
     swapContent(next);
   }
-}
-
-function showOpenQuestions(page) {
-  const link = '.q-top nav a[href$="/questions"]';
-  document.querySelector(link)?.replaceChildren(...page.querySelector(link)?.childNodes ?? []);
 }
 
 // Keeps the focus and the unfolded sections.

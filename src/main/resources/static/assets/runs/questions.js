@@ -2,6 +2,7 @@
 // a task first.
 
 import { Approval } from './approval.js';
+import { fetchBar, showOpenQuestions } from './bar.js';
 import { element, syncChildren, setHeadline, setText, show, showText } from './elements.js';
 import { planFingerprint, planLists, planNodes } from './plan.js';
 import { fetchJson, RunSource, urlOf } from './source.js';
@@ -45,9 +46,19 @@ export class Questions {
       const withPlan = open.find(question => question.plan);
       this.live = withPlan ? await new RunSource(withPlan.run).live({ commands: 0 }) : null;
       this.update(open.filter(question => this.only === null || question.task === this.only));
+      await this.updateBar(open);
       this.showTrouble(null);
     } catch (error) {
       this.showTrouble(error);
+    }
+  }
+
+  // The bar counts the questions of all runs, so only the server knows its number.
+  async updateBar(open) {
+    const tasks = open.map(question => question.task).join();
+    if (tasks !== this.tasksInBar) {
+      showOpenQuestions(await fetchBar());
+      this.tasksInBar = tasks;
     }
   }
 

@@ -132,6 +132,21 @@ class AskedInBrowserIT {
     }
 
     @Test
+    void theBarCountsAgainWhenTheQuestionsOfTheRunChange() {
+        By count = By.cssSelector(".q-top .q-open");
+        pages.logIn(port, "aron", PASSWORD);
+        pages.open(port, "/runs/" + run);
+        pages.sees(QUESTION, "still 1 left");
+        pages.sees(count, "1");
+
+        start();
+        answer("nina", Map.of("decision", "destroy", "comment", "it hangs"));
+
+        pages.sees(count, "2");
+        pages.seesNoError();
+    }
+
+    @Test
     void theFrontPageTellsOfANewQuestionInItsTitleAndByTheBrowser() {
         pages.logIn(port, "nina", PASSWORD);
         browser.driver()
