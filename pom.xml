@@ -611,7 +611,8 @@
         <artifactId>spring-boot-maven-plugin</artifactId>
         <configuration>
           <mainClass>io.quiesce.Quiesce</mainClass>
-          <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError</jvmArguments>
+          <!-- spring-boot:run switches the optimising compiler off, which shrinks the code cache to 48 MB. Runs can fill that. -->
+          <jvmArguments>-Xmx512m -XX:+ExitOnOutOfMemoryError -XX:ReservedCodeCacheSize=240m</jvmArguments>
         </configuration>
       </plugin>
       <plugin>

@@ -93,7 +93,9 @@ public final class Forked implements AutoCloseable {
     }
 
     private static Forked process(Path directory, String name, List<String> program, List<String> arguments) {
-        List<String> line = new ArrayList<>(List.of(Launch.java(), "-Xmx512m", "-XX:TieredStopAtLevel=1"));
+        // Without the optimising compiler the code cache is 48 MB by default, which a long scenario fills.
+        List<String> line = new ArrayList<>(
+                List.of(Launch.java(), "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
         line.addAll(program);
         line.addAll(arguments);
         try {
