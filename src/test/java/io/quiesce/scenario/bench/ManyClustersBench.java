@@ -35,6 +35,7 @@ class ManyClustersBench {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String RUNBOOK = "bench-wait";
     private static final String START = "processor time until ready, s";
+    private static final String ALL_STARTS = "start all runs, s";
     private static final String FRONT_PAGE = "/, median, ms";
     private static final String TASKS = "list of 15 tasks, median, ms";
 
@@ -69,6 +70,8 @@ class ManyClustersBench {
         for (String figure : List.of(START, FRONT_PAGE, TASKS)) {
             assertThat(growth.of(figure)).as("growth of: " + figure).isLessThan(MOST);
         }
+        // There are ten times as many starts, and each may take twice as long.
+        assertThat(growth.of(ALL_STARTS)).as("growth of: " + ALL_STARTS).isLessThan(2 * MOST);
     }
 
     private Map<String, Double> measure(int clusters) throws IOException {
@@ -102,7 +105,7 @@ class ManyClustersBench {
             for (int cluster = 0; cluster < clusters; cluster++) {
                 start(operator, "bench%03d".formatted(cluster));
             }
-            figures.put("start all runs, s", (System.nanoTime() - begun) / 1e9);
+            figures.put(ALL_STARTS, (System.nanoTime() - begun) / 1e9);
             await().atMost(PATIENCE)
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> operator.get("/engine-rest/task/count")
