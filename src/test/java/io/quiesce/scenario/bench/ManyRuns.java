@@ -110,6 +110,8 @@ final class ManyRuns {
                 jdbc.update(statement, from, from + AT_ONCE - 1);
             }
         }
+        // Old runs have been sealed long ago. Otherwise the engine would seal them during the measurement.
+        jdbc.update("insert into sealed_run (run_id, removed) select " + idOf("k.original") + ", false from copies k");
         jdbc.execute("drop table copies");
         TABLES.keySet().forEach(table -> jdbc.execute("drop table whole_" + table));
         TABLES.keySet().forEach(table -> jdbc.execute("drop table short_" + table));
