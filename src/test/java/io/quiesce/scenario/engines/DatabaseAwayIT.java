@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,8 +96,10 @@ class DatabaseAwayIT {
         assertThat(shared.heard()).as("what the hosts were sent").containsExactlyElementsOf(heard);
         shared.assertEveryCommandHasItsLine();
         wire.mend();
+        long mended = System.nanoTime();
 
         await().atMost(BACK_WITHIN).pollInterval(Duration.ofMillis(50)).until(() -> shared.lines() > lines);
+        System.out.printf(Locale.ROOT, "%s: the run went on after %.1f s%n", loss, (System.nanoTime() - mended) / 1e9);
         await().atMost(BACK_WITHIN).until(() -> new Desk(port, "operator")
                 .get("/runs/" + run.id() + "/live")
                 .body()
