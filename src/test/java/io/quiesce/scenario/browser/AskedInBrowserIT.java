@@ -134,15 +134,17 @@ class AskedInBrowserIT {
     @Test
     void theBarCountsAgainWhenTheQuestionsOfTheRunChange() {
         By count = By.cssSelector(".q-top .q-open");
+        // other classes share this engine, and may have left questions open
+        long open = tasks.createTaskQuery().count();
         pages.logIn(port, "aron", PASSWORD);
         pages.open(port, "/runs/" + run);
         pages.sees(QUESTION, "still 1 left");
-        pages.sees(count, "1");
+        pages.sees(count, String.valueOf(open));
 
         start();
         answer("nina", Map.of("decision", "destroy", "comment", "it hangs"));
 
-        pages.sees(count, "2");
+        pages.sees(count, String.valueOf(open + 1));
         pages.seesNoError();
     }
 
