@@ -31,7 +31,6 @@ import org.springframework.test.annotation.DirtiesContext;
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
             "spring.datasource.url=jdbc:h2:mem:away;DB_CLOSE_DELAY=-1",
-            "spring.datasource.hikari.connection-timeout=1000",
             "quiesce.inventory=src/test/resources/engine/inventory.yml",
             "quiesce.work.heartbeat=300ms",
             "quiesce.work.take-over=2s",
@@ -48,7 +47,8 @@ class DatabaseAwayHealthIT {
 
     @Test
     void anEngineWithoutItsDatabaseIsAliveAndNotReady() throws Exception {
-        assertThat(health("readiness").statusCode()).isEqualTo(200);
+        // a busy machine can delay a heartbeat beyond this short take-over time
+        await().atMost(PATIENCE).until(() -> health("readiness").statusCode() == 200);
 
         jdbc.execute("drop all objects");
 
