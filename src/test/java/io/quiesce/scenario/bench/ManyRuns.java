@@ -54,7 +54,7 @@ final class ManyRuns {
         for (String history : List.of("PROCINST", "ACTINST", "TASKINST", "DETAIL")) {
             tables.put("ACT_HI_" + history, "c.root_proc_inst_id_");
         }
-        for (String own : List.of("command", "sample", "decision", "path", "note", "run_word")) {
+        for (String own : List.of("plan", "command", "sample", "decision", "path", "note", "run_word")) {
             tables.put(own, "c.root_id");
         }
         tables.put("command_output", "r.root_id");
