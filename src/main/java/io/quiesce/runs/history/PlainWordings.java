@@ -48,9 +48,8 @@ public final class PlainWordings implements RunWordings {
     @Override
     public NoticeQuestion question(String task, String name, String cluster) {
         try {
-            // no person and no groups: they decide only who may answer
-            return questions
-                    .of(task, "", List.of())
+            // no person, groups or rights: they decide only who may answer, and checking them is slow
+            return Visitor.bypassingRights(identity, () -> questions.of(task, "", List.of()))
                     .map(question -> PlainQuestion.of(cluster, name, question))
                     .map(plain -> new NoticeQuestion(plain.sentence(), plain.detail()))
                     .orElseGet(() -> new NoticeQuestion(name, ""));
