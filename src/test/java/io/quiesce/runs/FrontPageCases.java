@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.runs.overview.Overview;
-import io.quiesce.runs.search.RunSearch;
+import io.quiesce.runs.search.ClusterHistory;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -143,14 +143,14 @@ interface FrontPageCases extends TidyUpRuns {
     }
 
     @Test
-    default void repeatedRunsDoNotPushOutAnEarlierOne(@Autowired RunSearch search) {
+    default void repeatedRunsDoNotPushOutAnEarlierOne(@Autowired ClusterHistory clusterHistory) {
         String earlier = start("because");
         runtime().deleteProcessInstance(earlier, "not wanted");
         for (int i = 0; i < 5; i++) {
             finish(start("because"));
         }
 
-        assertThat(search.lastEnded("ovs-lab", 5).get("ovs-lab")).contains(earlier);
+        assertThat(clusterHistory.endedRuns("ovs-lab", 5).get("ovs-lab")).contains(earlier);
     }
 
     @Tag("matrix")

@@ -24,7 +24,7 @@ import io.quiesce.runbooks.folder.RunbookFiles;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.search.RunSearch;
+import io.quiesce.runs.search.ClusterHistory;
 import io.quiesce.scenario.Desk;
 import io.quiesce.schedule.Readinesses;
 import io.quiesce.schedule.Scheduler;
@@ -148,7 +148,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         plan.endsAt("PlanReady");
         beans.getBean(RunValues.class).keep(plan.id(), "answer", List.of("42"));
 
-        assertThat(beans.getBean(RunSearch.class).lastEnded("hosts", 5).get("hosts"))
+        assertThat(beans.getBean(ClusterHistory.class).endedRuns("hosts", 5).get("hosts"))
                 .startsWith(shutdown.id())
                 .doesNotContain(plan.id());
         assertThat(beans.getBean(RunMemos.class).latest(MemoKind.DRAWN, "hosts", 1))

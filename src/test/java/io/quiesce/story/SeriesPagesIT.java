@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.runs.Queries;
 import io.quiesce.runs.live.RunReader;
 import io.quiesce.runs.overview.LongestWaits;
+import io.quiesce.runs.search.ClusterHistory;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
 import io.quiesce.scenario.Desk;
@@ -41,6 +42,9 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
 
     @Autowired
     private RunSearch search;
+
+    @Autowired
+    private ClusterHistory clusterHistory;
 
     @Autowired
     private LongestWaits waits;
@@ -119,7 +123,9 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
         assertThat(found(Map.of("node", "db-2"))).contains(child.id());
         assertThat(found(Map.of("kind", "all"))).contains(run.id(), child.id());
         assertThat(search.recentlyEndedIds(5)).contains(run.id()).doesNotContain(child.id());
-        assertThat(search.lastEnded("hosts", 5).get("hosts")).contains(run.id()).doesNotContain(child.id());
+        assertThat(clusterHistory.endedRuns("hosts", 5).get("hosts"))
+                .contains(run.id())
+                .doesNotContain(child.id());
     }
 
     @Test

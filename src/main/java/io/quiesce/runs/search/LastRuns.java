@@ -29,19 +29,19 @@ public final class LastRuns {
      */
     private static final int RECENT = 5;
 
-    private final RunSearch search;
+    private final ClusterHistory history;
     private final RunList runs;
     private final StartableRunbooks startable;
 
-    LastRuns(RunSearch search, RunList runs, StartableRunbooks startable) {
-        this.search = search;
+    LastRuns(ClusterHistory history, RunList runs, StartableRunbooks startable) {
+        this.history = history;
         this.runs = runs;
         this.startable = startable;
     }
 
     /** Maps each cluster to the run that determines its state. Clusters without an ended run have no entry. */
     public Map<String, RunFacts> all(RunbookEnds ends) {
-        return byCluster(RunSearch.ANY_CLUSTER, ends);
+        return byCluster(ClusterHistory.ANY_CLUSTER, ends);
     }
 
     /** Returns the ids of the runs that {@link #all} finds. */
@@ -63,7 +63,7 @@ public final class LastRuns {
     }
 
     private Map<String, RunFacts> byCluster(String only, RunbookEnds ends) {
-        Map<String, List<String>> ended = search.lastEnded(only, RECENT);
+        Map<String, List<String>> ended = history.endedRuns(only, RECENT);
         Map<String, RunFacts> facts = runs.factsById(ended.values().stream().flatMap(Collection::stream));
         Map<String, RunFacts> byCluster = new HashMap<>();
         ended.forEach((cluster, ids) -> {

@@ -1,15 +1,12 @@
 package io.quiesce.runs.search;
 
 import io.quiesce.lease.ChildRuns;
-import io.quiesce.runs.evidence.Evidence;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.transcript.Words;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -26,33 +23,6 @@ public final class RunSearch {
 
     /** Counting stops at this number. Beyond it, the page only says that there are more. */
     static final int COUNTED = 1_000;
-
-    static final String ANY_CLUSTER = "";
-
-    private static final String CLUSTER_OF_RUN =
-            """
-            case when position('/' in p.BUSINESS_KEY_) > 0
-                then substring(p.BUSINESS_KEY_ from 1 for position('/' in p.BUSINESS_KEY_) - 1)
-                else p.BUSINESS_KEY_ end""";
-
-    private static final String LAST_ENDED =
-            """
-            select cluster, ID_, alike,
-                case when exists (select 1 from plan n where n.root_id = ID_ and n.approved_by is null)
-                    and not exists (select 1 from command c where c.root_id = ID_ and %2$s) then 1 else 0 end as idle
-            from (select p.ID_, p.alike, %1$s as cluster,
-                    row_number() over (partition by %1$s order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as place
-                from (select p.ID_, p.BUSINESS_KEY_, p.START_TIME_, p.END_TIME_,
-                        row_number() over (partition by p.BUSINESS_KEY_, p.PROC_DEF_KEY_, p.END_ACT_ID_
-                            order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_) as alike
-                    from ACT_HI_PROCINST p
-                    where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
-                        and p.ID_ not in (select root_id from read_only_run) and p.ID_ not in %3$s
-                        and (:only = '' or p.BUSINESS_KEY_ like :begins)) p
-                where p.alike = 1 or exists (select 1 from plan n where n.root_id = p.ID_)) ended
-            where (place <= 21 or alike = 1) and (:only = '' or cluster = :only)
-            order by idle, place"""
-                    .formatted(CLUSTER_OF_RUN, Evidence.ACTS, ChildRuns.IDS_OF_NODES);
 
     private final JdbcClient jdbc;
     private final RunList runs;
@@ -129,26 +99,6 @@ public final class RunSearch {
                                 .formatted(ChildRuns.IDS, atMost))
                 .query(String.class)
                 .list();
-    }
-
-    /**
-     * Maps each cluster to the ended runs that held its lock, the latest first. Runs are alike if they have the same runbook, place and
-     * end. A run is idle if its plan was not approved and it only read.
-     *
-     * <p>The list begins with {@code recent} runs. Among the latest 21, idle runs come last. A run without a plan does
-     * not count if a later one is alike, or regular health checks would push out all others.
-     *
-     * <p>Older runs follow, unless they are idle or a later one is alike. So the list does not grow with the history.
-     */
-    public Map<String, List<String>> lastEnded(String only, int recent) {
-        Map<String, List<String>> last = new HashMap<>();
-        jdbc.sql(LAST_ENDED).param("only", only).param("begins", only + "%").query(row -> {
-            List<String> runs = last.computeIfAbsent(row.getString(1), any -> new ArrayList<>());
-            if (runs.size() < recent || (row.getInt("alike") == 1 && row.getInt("idle") == 0)) {
-                runs.add(row.getString(2));
-            }
-        });
-        return last;
     }
 
     /** Includes the node filter, because a run's nodes are indexed among its words. */
