@@ -101,6 +101,31 @@ public final class RunSearch {
                 .list();
     }
 
+    record Ended(String id, StateCandidates.Kind kind, boolean hasPlan) {}
+
+    /**
+     * Returns the ended runs that held a lock and whose business key has this prefix, the latest first. Window functions
+     * could return fewer rows, but take twice as long to sort all runs by their texts.
+     */
+    List<Ended> ended(String prefix) {
+        return jdbc.sql(
+                        """
+                        select p.ID_, coalesce(p.BUSINESS_KEY_, ''), p.PROC_DEF_KEY_, p.END_ACT_ID_, n.root_id
+                        from ACT_HI_PROCINST p left join plan n on n.root_id = p.ID_
+                        where p.SUPER_PROCESS_INSTANCE_ID_ is null and p.END_TIME_ is not null
+                          and p.ID_ not in (select root_id from read_only_run) and p.ID_ not in %s
+                          and (:prefix = '' or p.BUSINESS_KEY_ like :begins)
+                        order by p.END_TIME_ desc, p.START_TIME_ desc, p.ID_"""
+                                .formatted(ChildRuns.IDS_OF_NODES))
+                .param("prefix", prefix)
+                .param("begins", prefix + "%")
+                .query((row, index) -> new Ended(
+                        row.getString(1),
+                        new StateCandidates.Kind(row.getString(2), row.getString(3), row.getString(4)),
+                        row.getString(5) != null))
+                .list();
+    }
+
     /** Includes the node filter, because a run's nodes are indexed among its words. */
     private static List<WordRange> wordRanges(RunQuery query) {
         List<WordRange> words = new ArrayList<>();
