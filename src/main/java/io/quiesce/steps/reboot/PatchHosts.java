@@ -82,9 +82,9 @@ final class PatchHosts implements Step {
                         latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
-        Optional<Failure> veto = nodes.veto(context, name(), due);
+        Optional<Outcome> veto = nodes.veto(context, name(), due);
         if (veto.isPresent()) {
-            return Outcome.disturbed(veto.get());
+            return veto.get();
         }
         if (!due.isEmpty()) {
             context.fanOut()

@@ -12,7 +12,6 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.HeldActs;
 import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.Described;
-import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
@@ -130,14 +129,14 @@ final class RebootHosts implements Step {
             Map<Target, Boot> due = probe();
             followEarlierRequests(due);
             dropUnneeded(due);
-            Optional<Failure> veto = nodes.veto(context, name(), List.copyOf(due.keySet()));
+            Optional<Outcome> veto = nodes.veto(context, name(), List.copyOf(due.keySet()));
             if (veto.isEmpty()) {
                 request(due);
             }
             if (isWaiting) {
                 return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), MIN_PAUSE, MAX_PAUSE)));
             }
-            return veto.map(Outcome::disturbed).or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
+            return veto.or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
         }
 
         /** Returns the nodes that may still need the command. */

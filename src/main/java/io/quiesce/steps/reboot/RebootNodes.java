@@ -1,9 +1,10 @@
 package io.quiesce.steps.reboot;
 
 import io.quiesce.command.Target;
-import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.StackSupport;
 import java.util.List;
@@ -20,10 +21,12 @@ final class RebootNodes {
 
     private final ChosenNodes nodes;
     private final List<StackSupport> stacks;
+    private final MayStop mayStop;
 
-    RebootNodes(ChosenNodes nodes, List<StackSupport> stacks) {
+    RebootNodes(ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop) {
         this.nodes = nodes;
         this.stacks = stacks;
+        this.mayStop = mayStop;
     }
 
     List<Target> of(StepContext context) {
@@ -34,14 +37,19 @@ final class RebootNodes {
         return of(context).size() < nodes.of(context).size();
     }
 
-    /** Returns why the nodes are still in service. Skipping this failure leaves them as they are. */
-    Optional<Failure> veto(StepContext context, String step, List<Target> going) {
-        return going.isEmpty()
-                ? Optional.empty()
-                : stacks.stream()
-                        .flatMap(stack -> stack.owedBeforeReboot(context, going).stream())
-                        .findFirst()
-                        .map(failure -> failure.about(
-                                step, going.stream().map(Target::node).toList()));
+    /**
+     * Returns empty if the nodes may be patched or rebooted now: the run has taken them out of service, and the cluster
+     * can spare them. Otherwise returns the outcome of the step. Skipping its failure leaves the nodes as they are.
+     */
+    Optional<Outcome> veto(StepContext context, String step, List<Target> going) {
+        if (going.isEmpty()) {
+            return Optional.empty();
+        }
+        return stacks.stream()
+                .flatMap(stack -> stack.owedBeforeReboot(context, going).stream())
+                .findFirst()
+                .map(failure -> Outcome.disturbed(
+                        failure.about(step, going.stream().map(Target::node).toList())))
+                .or(() -> mayStop.ask(context, step, going));
     }
 }

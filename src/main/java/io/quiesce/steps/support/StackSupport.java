@@ -6,6 +6,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.Finding;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,16 @@ public interface StackSupport {
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
     default Set<String> stopped(String runId) {
         return Set.of();
+    }
+
+    /**
+     * Answers {@link MayStop} for a cluster of this stack, from fresh probes. The question is about the nodes that
+     * remain, so the answer is the same if the going nodes are already drained or down.
+     *
+     * @return what speaks against it. A warning counts unless the approved plan covers it; nothing excuses a block
+     */
+    default List<Finding> obstacles(StepContext context, Collection<Target> going) {
+        return List.of();
     }
 
     /**

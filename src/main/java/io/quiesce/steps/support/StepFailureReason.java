@@ -38,6 +38,8 @@ public enum StepFailureReason implements FailureReason {
     UNEXPECTED_EXIT_CODE,
     /** A command succeeded, but an application is not in the expected state. */
     NO_EFFECT,
+    /** The nodes that would remain cannot do without those that a step is about to take out of service. */
+    CANNOT_SPARE,
     /** A gate did not pass until its timeout. */
     CHECK_FAILED,
     /** The check before a command failed, or no node could run it. */
