@@ -3,6 +3,7 @@ package io.quiesce.execution;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.changes.ChangeProperties;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -93,6 +94,7 @@ public final class StepBehavior extends AbstractBpmnActivityBehavior {
             inputs.keySet().removeAll(fromCall);
             inputs.putAll(GivenByCall.to(execution, fromCall));
         }
+        ChangeProperties.putInto(inputs, execution, fromCall.contains("command"));
         return inputs;
     }
 }

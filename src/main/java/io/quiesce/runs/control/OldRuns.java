@@ -69,6 +69,7 @@ final class OldRuns {
             "object_list",
             "debt",
             "caution",
+            "open_change",
             "state_after",
             "force_to_confirm",
             "point_of_no_return",

@@ -17,6 +17,7 @@ import io.quiesce.plan.RecordedCheck;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.command.DrawnChanges;
 import io.quiesce.steps.plan.PlanBody;
 import io.quiesce.steps.plan.RepeatedChecks;
 import java.util.List;
@@ -37,6 +38,7 @@ final class DrawnCheck implements RepeatedChecks {
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final ReadOnlyRuns readOnly;
+    private final DrawnChanges changes;
 
     DrawnCheck(
             CheckRunner runner,
@@ -44,7 +46,9 @@ final class DrawnCheck implements RepeatedChecks {
             Plans plans,
             DeployedDiagram diagrams,
             SentSteps steps,
-            ReadOnlyRuns readOnly) {
+            ReadOnlyRuns readOnly,
+            DrawnChanges changes) {
+        this.changes = changes;
         this.runner = runner;
         this.results = results;
         this.plans = plans;
@@ -61,7 +65,11 @@ final class DrawnCheck implements RepeatedChecks {
                 runbook.acts().stream().filter(one -> one.path().equals(path)).findFirst();
         String id = String.join("/", path);
         String name = act.map(DrawnAct::name).orElse(context.step());
-        Supplier<RecordedCheck> check = () -> runner.run(context, id, name, CheckInputs.read(context));
+        Supplier<RecordedCheck> check = () -> {
+            RecordedCheck made = runner.run(context, id, name, CheckInputs.read(context));
+            changes.checked(context, made.results(), made.order().asksEvery());
+            return made;
+        };
 
         if (readOnly.is(runId, ReadOnlyRun.Kind.STATUS)) {
             results.keep(runId, orUnknown(context, id, name, check).asState());

@@ -41,8 +41,10 @@ final class CommandTurns {
 
     private final RunValues values;
     private final CommandRetries retries;
+    private final DrawnChanges changes;
 
-    CommandTurns(RunValues values, CommandRetries retries) {
+    CommandTurns(RunValues values, CommandRetries retries, DrawnChanges changes) {
+        this.changes = changes;
         this.values = values;
         this.retries = retries;
     }
@@ -198,6 +200,7 @@ final class CommandTurns {
             }
             FailureReason reason = unclear.isEmpty() ? UNREADABLE_ANSWER : CHECK_AFTER_FAILED;
             good.keySet().removeAll(unclear.keySet());
+            changes.succeeded(context, order, good.keySet());
             Map<String, List<String>> answers = answers(good, unclear);
             if (order.expected().raises() && !unclear.isEmpty()) {
                 return failed(results.keySet(), order.failureOn(reason, unclear));
@@ -247,6 +250,7 @@ final class CommandTurns {
             List<String> earlier = progress.begun();
             List<String> begun = new ArrayList<>(earlier);
             begun.addAll(names(without(targets, earlier)));
+            changes.beforeSending(context, order, without(targets, earlier));
             keep(progress.withBegun(begun));
             Map<Target, CommandResult> results = over(targets, target -> retries.send(context, order, target, waited));
             // an unsent poll counts as a lost connection, because the change itself was sent in an earlier round

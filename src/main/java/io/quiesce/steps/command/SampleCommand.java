@@ -139,9 +139,16 @@ final class SampleCommand implements Step {
     private final Drains drains;
     private final DeployedScripts deployed;
     private final SkippedHosts skippedHosts;
+    private final DrawnChanges changes;
 
     SampleCommand(
-            ChosenNodes nodes, RunValues values, Drains drains, DeployedScripts deployed, SkippedHosts skippedHosts) {
+            ChosenNodes nodes,
+            RunValues values,
+            Drains drains,
+            DeployedScripts deployed,
+            SkippedHosts skippedHosts,
+            DrawnChanges changes) {
+        this.changes = changes;
         this.nodes = nodes;
         this.values = values;
         this.drains = drains;
@@ -287,6 +294,7 @@ final class SampleCommand implements Step {
                 return Outcome.disturbed(failure(NO_ANSWER, silent));
             }
             if (awaitsCheck()) {
+                changes.checked(context, checked.values(), asksEvery());
                 AwaitedCheck check = new AwaitedCheck(List.copyOf(checked.values()), asksEvery());
                 return drains.polled(context, unit(), check.left(), check.rows(), check.sentence());
             }

@@ -5,6 +5,7 @@ import io.quiesce.execution.HeldActs;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -79,7 +80,8 @@ final class CommandsInMemory {
         HeldActs held = new HeldActs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions);
         CommandOrder order = CommandOrderReader.read(context, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
-        return new CommandTurns(values, retries).next(context, order, scripts(context));
+        DrawnChanges changes = new DrawnChanges(new OpenChanges(jdbc, transcript, clock));
+        return new CommandTurns(values, retries, changes).next(context, order, scripts(context));
     }
 
     RunScripts scripts(StepContext context) {

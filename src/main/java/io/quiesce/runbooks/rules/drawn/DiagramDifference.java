@@ -96,11 +96,11 @@ public record DiagramDifference(
                 .toList();
     }
 
-    /** A stage is only a label. The template of a call writes one, even if it is empty. */
+    /** Labels change no command. The template of a call writes a stage, even if it is empty. */
     private static boolean counts(Element element, Set<String> inferred) {
         String name = element.getAttribute("name");
         return switch (element.getLocalName()) {
-            case "property" -> !name.equals("stage") && !inferred.contains(name);
+            case "property" -> !Set.of("stage", "leaves", "clears").contains(name) && !inferred.contains(name);
             case "properties" -> children(element).stream().anyMatch(child -> counts(child, inferred));
             default -> true;
         };
