@@ -7,16 +7,12 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
-import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInfo;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -44,8 +40,6 @@ public abstract class ScenarioIT {
 
     public LabHosts hosts;
 
-    private Instant begun = Instant.now();
-
     /** The cluster of the lab that the scenarios are about. */
     public String cluster() {
         return LabHosts.CLUSTER;
@@ -69,12 +63,6 @@ public abstract class ScenarioIT {
             return leases() == 0;
         });
         hosts.reset();
-        begun = Instant.now();
-    }
-
-    @AfterEach
-    void recordCoverage(TestInfo test) throws IOException {
-        DiagramCoverage.record(test, jdbc, port, begun);
     }
 
     public long leases() {

@@ -3,13 +3,10 @@ package io.quiesce.story;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.EngineRest;
 import io.quiesce.scenario.Desk;
-import io.quiesce.scenario.DiagramCoverage;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -18,7 +15,6 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.impl.util.ClockUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.TestInfo;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
@@ -37,7 +33,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
-            "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1",
+            "spring.datasource.url=jdbc:h2:mem:stories;DB_CLOSE_DELAY=-1;QUERY_CACHE_SIZE=1000",
             "server.address=127.0.0.1",
             "quiesce.inventory=src/test/resources/story/inventory.yml",
             // for the lab's logins
@@ -86,8 +82,6 @@ public abstract class Story<C extends ScriptedCluster> {
     @Autowired
     private IdentityService identities;
 
-    private Instant begun;
-
     public Story(Function<Clock, C> newHosts) {
         this.newHosts = newHosts;
     }
@@ -96,26 +90,22 @@ public abstract class Story<C extends ScriptedCluster> {
     void begin(ApplicationContext beans) {
         // the clock never goes back, or the rows of earlier stories would date from the future
         clock.putForward(Duration.ofSeconds(1));
-        begun = clock.instant();
         time = new Timeline(beans);
         hosts = newHosts.apply(clock);
         beans.getBean(StoryWire.class).connect(hosts);
     }
 
     @AfterEach
-    void end(TestInfo test) throws IOException {
-        try {
-            DiagramCoverage.record(test, jdbc, port, begun);
-        } finally {
-            runtime.createProcessInstanceQuery()
-                    .rootProcessInstances()
-                    .list()
-                    .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
-            time.runUntil(() -> false);
-            RECORDS.forEach(table -> jdbc.sql("delete from " + table).update());
-            // all engines of the JVM share Camunda's clock
-            ClockUtil.reset();
-        }
+    void end() {
+
+        runtime.createProcessInstanceQuery()
+                .rootProcessInstances()
+                .list()
+                .forEach(run -> runtime.deleteProcessInstance(run.getId(), "the story is over"));
+        time.runUntil(() -> false);
+        RECORDS.forEach(table -> jdbc.sql("delete from " + table).update());
+        // all engines of the JVM share Camunda's clock
+        ClockUtil.reset();
     }
 
     public EngineRest engine() {

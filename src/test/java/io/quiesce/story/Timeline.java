@@ -38,7 +38,10 @@ public final class Timeline {
     /** The real time after which a step counts as hung. It allows for a busy machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private static final Duration POLL = Duration.ofMillis(5);
+    private static final Duration POLL = Duration.ofMillis(1);
+
+    /** The database is asked after this many polls, even if a thread still has a step. */
+    private static final int POLLS_PER_QUERY = 50;
 
     private final ManagementService jobs;
     private final ManualWork steps;
@@ -94,9 +97,16 @@ public final class Timeline {
                 assertThat(deadline - System.nanoTime())
                         .as("nanoseconds left for the steps")
                         .isPositive();
-                LockSupport.parkNanos(POLL.toNanos());
+                awaitThreads();
             }
         } while (runNextJob());
+    }
+
+    private void awaitThreads() {
+        int polls = 0;
+        do {
+            LockSupport.parkNanos(POLL.toNanos());
+        } while (steps.isInFlight() && ++polls < POLLS_PER_QUERY);
     }
 
     private boolean stepsAreBusy() {

@@ -1,6 +1,7 @@
 package io.quiesce.steps.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.basics.Json;
 import io.quiesce.plan.Canonical;
@@ -11,6 +12,7 @@ import io.quiesce.plan.Surveyed;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.springframework.util.ConcurrentLruCache;
 
 /** Writes and reads the JSON of a stored plan. Pure. */
 public final class PlanBody {
@@ -30,6 +32,9 @@ public final class PlanBody {
     private static final String WITHOUT_CHECKS = "hashWithoutChecks";
 
     private static final String SUBJECT = "the plan of a run";
+
+    /** The guards read several fields of the plan before each command. The trees are shared, so nobody may change one. */
+    private static final ConcurrentLruCache<String, JsonNode> PARSED = new ConcurrentLruCache<>(4, PlanBody::parse);
 
     private PlanBody() {}
 
@@ -53,7 +58,7 @@ public final class PlanBody {
     static String withChecks(String body, List<RecordedCheck> checks, String hashWithoutChecks) {
         Stream<Finding> others = findings(body).stream().filter(finding -> !CheckCode.includes(finding.code()));
         Stream<Finding> ofChecks = checks.stream().flatMap(check -> check.findings().stream());
-        ObjectNode changed = tree(body).put(WITHOUT_CHECKS, hashWithoutChecks);
+        ObjectNode changed = parse(body).put(WITHOUT_CHECKS, hashWithoutChecks);
         changed.set("findings", Json.treeOf(Stream.concat(others, ofChecks).toList()));
         return changed.set(CHECKS, Json.treeOf(checks)).toString();
     }
@@ -82,15 +87,20 @@ public final class PlanBody {
     }
 
     static <T> T plan(String body, Class<T> type) {
-        return Json.read(
-                SUBJECT, tree(body).remove(List.of(SHOWN, EVERY_COMMAND, DRAWN, CHECKS, WITHOUT_CHECKS)), type);
+        ObjectNode own = JsonNodeFactory.instance.objectNode();
+        tree(body).properties().forEach(field -> own.set(field.getKey(), field.getValue()));
+        return Json.read(SUBJECT, own.remove(List.of(SHOWN, EVERY_COMMAND, DRAWN, CHECKS, WITHOUT_CHECKS)), type);
     }
 
     static WholePlan wholePlan(String body, Class<? extends Surveyed> type) {
         return new WholePlan(plan(body, type), drawnRows(body).orElse(List.of()));
     }
 
-    private static ObjectNode tree(String body) {
+    private static JsonNode tree(String body) {
+        return PARSED.get(body);
+    }
+
+    private static ObjectNode parse(String body) {
         return Json.read(SUBJECT, body, ObjectNode.class);
     }
 }

@@ -24,12 +24,12 @@ import org.w3c.dom.Element;
  */
 public record Edit(String kind, String at, Supplier<Map<String, String>> resources) {
 
-    /** The most edits of one kind, unless {@code allTests} is set. */
+    /** The most edits of one kind, unless {@code edits.all} is set. */
     private static final int EACH = 6;
 
     /** Picks a few edits of each kind, at different elements. */
     static Stream<Edit> chosen(Stream<Edit> all) {
-        if (Boolean.getBoolean("allTests")) {
+        if (Boolean.getBoolean("edits.all")) {
             return all;
         }
         Set<String> elements = new HashSet<>();
