@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # Records the state before, and sets noout on the OSDs of the host to be stopped.
-# uses: cephcli.py cluster.py plugin.py record.py
+# uses: cephcli.py cluster.py going.py plugin.py record.py
 # Arguments: HOST...
 from typing import List, Sequence
 
+import going
 import record
 from cephcli import ceph
 from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, read
@@ -23,7 +24,7 @@ def decide(cluster: Cluster, hosts: Sequence[str]) -> record.Record:
 
 def main(hosts: List[str]) -> str:
     cluster = read(STATUS, HOSTS, OSDS, RECORD)
-    cluster.require(hosts)
+    going.require(cluster, hosts)
     record.save(decide(cluster, hosts), cluster)
     osds = sorted(cluster.daemons_on(hosts).intersection(cluster.osds()))
     if not osds:

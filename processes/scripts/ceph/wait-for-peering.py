@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 # Waits until the PGs have peered without the host's OSDs, if the host has a monitor.
-# uses: cephcli.py cluster.py plugin.py
+# uses: cephcli.py cluster.py copies.py going.py plugin.py
 # Arguments: HOST...
 # Peering needs the monitors. Losing one of them in the middle would block clients until an election is over.
 from typing import Any, List, Set
 
+import going
 from cephcli import until
-from cluster import HOSTS, OSDS, PGS, Cluster, is_active, read
+from cluster import HOSTS, OSDS, STATUS, Cluster, is_active, read
+from copies import BRIEF_PGS
 from plugin import command, listed, verb
 
 TIMEOUT_SECONDS = 30
@@ -27,21 +29,21 @@ def outstanding(cluster: Cluster, daemons: Set[str]) -> str:
         primary = next((others[osd] for osd in pg["acting"] if osd in others), None)
         return primary is not None and primary["up_thru"] >= max(stopped[osd]["down_at"] for osd in gone or stopped)
 
-    pgs = cluster[PGS].get("pg_stats", [])
+    pgs = cluster[BRIEF_PGS].get("pg_stats", [])
     left = sum(not has_peered(pg) for pg in pgs)
     if left:
         return f"{left} {verb(left, 'PG has', 'PGs have')} not peered"
     # A new manager is not ready for 20 s if a stopped OSD has never reported to it.
-    return "" if pgs or cluster[PGS]["pg_ready"] else "the manager knows no PGs yet"
+    return "" if pgs or cluster[BRIEF_PGS]["pg_ready"] else "the manager knows no PGs yet"
 
 
 def main(hosts: List[str]) -> str:
-    cluster = read(HOSTS)
-    cluster.require(hosts)
+    cluster = read(STATUS, HOSTS)
+    going.require(cluster, hosts)
     daemons = cluster.daemons_on(hosts)
     if not {"mon", "osd"} <= {daemon.partition(".")[0] for daemon in daemons}:
         return "There is no need to wait."
-    until(lambda: outstanding(read(OSDS, PGS), daemons), TIMEOUT_SECONDS)
+    until(lambda: outstanding(read(OSDS, BRIEF_PGS), daemons), TIMEOUT_SECONDS)
     return f"The PGs have peered without {listed(hosts)}."
 
 

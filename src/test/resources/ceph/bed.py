@@ -36,6 +36,7 @@ class Bed(cluster.Cluster):
     def __init__(self, nodes=NODES, skipped=""):
         queries = (cluster.STATUS, cluster.HOSTS, cluster.OSDS, cluster.MANAGERS, cluster.FILESYSTEMS, cluster.PGS)
         answers = {query: json.loads(text(query.replace(" ", "-") + ".json")) for query in queries}
+        answers["pg dump pgs_brief"] = answers[cluster.PGS]
         environment = {"QUIESCE_NODES": nodes, "QUIESCE_SKIPPED": skipped, "QUIESCE_APPLICATIONS": "ledger"}
         super().__init__({**answers, cluster.RECORD: {}}, inventory.read(environment))
 
@@ -50,7 +51,9 @@ class Bed(cluster.Cluster):
     def noout(self, *osds):
         if not osds:
             self[cluster.OSDS]["flags_set"].append("noout")
-        return self.osd(*osds, state=["exists", "noout"])
+        for osd in osds:
+            self.osd(osd, state=["exists", "noout"])
+        return self
 
     def without_monitor(self, name):
         self[cluster.STATUS]["quorum_names"].remove(name)
@@ -59,6 +62,20 @@ class Bed(cluster.Cluster):
     def pgs(self, state):
         pgmap = self[cluster.STATUS]["pgmap"]
         pgmap["pgs_by_state"] = [{"state_name": state, "count": pgmap["num_pgs"]}]
+        return self
+
+    def stopped(self, *ids):
+        """As the PGs report once they have peered without these OSDs."""
+        for pg in self[cluster.PGS]["pg_stats"]:
+            left = [osd for osd in pg["acting"] if osd not in ids]
+            if left != pg["acting"]:
+                state = "active+undersized+degraded" if len(left) > 1 else "undersized+degraded+peered"
+                pg.update(state=state, up=left, acting=left, avail_no_missing=list(map(str, left)))
+        return self.osd(*ids, up=0).pgs("active+undersized+degraded")
+
+    def with_health(self, *codes):
+        self[cluster.STATUS]["health"]["checks"] = {
+            code: {"severity": "HEALTH_WARN", "summary": {"message": code}, "muted": False} for code in codes}
         return self
 
     def docs(self, **fields):

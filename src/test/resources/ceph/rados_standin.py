@@ -53,7 +53,7 @@ class Rados:
             return self.keys
         if query == "osd ok-to-stop":
             return {"ok_to_stop": True}
-        found = json.loads((ANSWERS / (query.replace(" ", "-") + ".json")).read_text())
+        found = json.loads((ANSWERS / (query.replace("_brief", "").replace(" ", "-") + ".json")).read_text())
         if query == "mgr dump":
             found["active_name"] = self.active
         for osd in found["osds"] if query == "osd dump" else ():

@@ -38,7 +38,7 @@ class LastHost(unittest.TestCase):
 
 
 class OkToStop(unittest.TestCase):
-    check = script("check-ok-to-stop")
+    check = script("spare")
 
     def test_the_second_of_three_monitors_is_refused_with_the_first_as_remedy(self):
         result = self.check.monitors(Bed().without_monitor("basalt"), ["granite"])

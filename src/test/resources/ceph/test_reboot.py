@@ -11,28 +11,23 @@ OK, WARNING, CRITICAL, UNKNOWN = range(4)
 cephcli, plugin, services = script("cephcli"), script("plugin"), script("services")
 
 
-def with_health(bed, *codes):
-    bed[cluster.STATUS]["health"]["checks"] = {
-        code: {"severity": "HEALTH_WARN", "summary": {"message": code}, "muted": False} for code in codes}
-    return bed
-
-
 class BeforeTheReboot(unittest.TestCase):
-    check = script("check-may-reboot")
+    check = script("may-stop")
 
     def test_each_kind_of_warning_has_its_own_object(self):
-        bed = with_health(Bed().without_monitor("slate").dead(4).noout().pgs("active+recovering"), "OSD_NEARFULL")
+        bed = Bed().without_monitor("slate").dead(2).noout().pgs("active+recovering").with_health("OSD_NEARFULL")
 
-        result = self.check.warnings(bed, ["basalt"])
+        result = self.check.warnings(bed, ["gravel"])
 
         self.assertEqual(result.status, WARNING)
-        self.assertEqual(names(result), ["mon.slate", "osd.4", "OSD_NEARFULL", "noout is set", "PGs not recovered"])
+        self.assertEqual(names(result), ["mon.slate", "osd.2", "OSD_NEARFULL", "noout is set", "PGs not recovered"])
 
     def test_pgs_that_the_balancer_moves_are_no_warning(self):
-        self.assertEqual(self.check.warnings(Bed().pgs("active+remapped+backfilling"), ["basalt"]).status, OK)
+        self.assertEqual(self.check.warnings(Bed().pgs("active+remapped+backfilling"), ["gravel"]).status, OK)
 
     def test_what_an_earlier_try_did_is_excused_only_for_its_own_host(self):
         bed = Bed().recorded(hosts={"gravel": ["osd.3", "osd.4"]}).noout(3, 4).osd(3, 4, up=0).pgs("active+undersized")
+        bed[cluster.FILESYSTEMS]["filesystems"] = []
 
         self.assertEqual(self.check.warnings(bed, ["gravel"]).status, OK)
         self.assertEqual(names(self.check.warnings(bed, ["slate"])), ["osd.3", "osd.4", "noout is set on gravel"])
@@ -40,10 +35,10 @@ class BeforeTheReboot(unittest.TestCase):
     def test_clock_skew_and_stale_pgs_are_waited_out_only_just_after_a_change(self):
         changed = Bed()[cluster.STATUS]["osdmap"]["osd_up_since"]
 
-        for bed in (with_health(Bed(), "MON_CLOCK_SKEW"), Bed().pgs("stale+active+clean")):
+        for bed in (Bed().with_health("MON_CLOCK_SKEW"), Bed().pgs("stale+active+clean")):
             self.assertTrue(self.check.is_settling(bed, changed + 5))
             self.assertFalse(self.check.is_settling(bed, changed + 500))
-        self.assertFalse(self.check.is_settling(with_health(Bed(), "OSD_NEARFULL"), changed + 5))
+        self.assertFalse(self.check.is_settling(Bed().with_health("OSD_NEARFULL"), changed + 5))
 
     def test_the_monitor_stays_until_each_new_primary_has_its_up_thru(self):
         def outstanding(bed):
@@ -71,8 +66,8 @@ class AfterTheReboot(unittest.TestCase):
         self.assertEqual(services.compare(Bed().with_gateways("slate"), ["slate"], before).status, OK)
 
     def test_only_a_passing_warning_that_is_new_is_awaited(self):
-        before = services.describe(with_health(Bed(), "SLOW_OPS"), ["slate"])
-        bed = with_health(Bed(), "SLOW_OPS", "MON_CLOCK_SKEW", "PG_NOT_SCRUBBED")
+        before = services.describe(Bed().with_health("SLOW_OPS"), ["slate"])
+        bed = Bed().with_health("SLOW_OPS", "MON_CLOCK_SKEW", "PG_NOT_SCRUBBED")
 
         self.assertEqual(names(services.compare(bed, ["slate"], before)), ["MON_CLOCK_SKEW"])
 

@@ -412,12 +412,15 @@ def pg_stat(now, words):
 
 
 def pg_dump(now, words):
+    if words not in (["pgs"], ["pgs_brief"]):
+        raise Refused(22, "invalid command")
     stats = []
     for name, (state, has) in now.groups().items():
         is_fresh = state.startswith("active") and all(map(now.osd_answers, has))
         epoch = 0 if state == "unknown" else now.saved["epoch"] if is_fresh else max(map(now.up_from, has), default=1) - 1
-        stats.append({"pgid": name, "reported_epoch": epoch, "state": state, "up": has, "acting": has})
-    sys.stderr.write("dumped pgs\n")
+        brief = {"pgid": name, "state": state, "up": has, "acting": has}
+        stats.append(brief if words == ["pgs_brief"] else {**brief, "reported_epoch": epoch, "avail_no_missing": [str(number) for number in has if "undersized" in state]})
+    sys.stderr.write("dumped %s\n" % words[0])
     found = {"pg_ready": all(each["state"] != "unknown" for each in stats), "pg_stats": stats}
     return "\n".join("%(pgid)s %(state)s" % each for each in stats), found
 
@@ -479,7 +482,7 @@ CHANGES = {
     "osd set": flag(True), "osd unset": flag(False), "osd set-group": group_flag(True), "osd unset-group": group_flag(False), "osd in": mark(True), "osd out": mark(False),
     "mgr fail": mgr_fail, "fs set": ceph_fs.fs_set, "fs fail": ceph_fs.fs_fail, "config-key set": key_set, "config-key rm": key_rm,
 }
-OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump pgs": pg_dump, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
+OF_THE_MANAGER = {"pg stat": pg_stat, "pg dump": pg_dump, "osd ok-to-stop": osd_ok_to_stop, "osd safe-to-destroy": osd_safe_to_destroy, "orch": orch}
 WITH_ARGUMENTS = {"osd ls-tree", "osd ok-to-stop", "osd safe-to-destroy", "mon ok-to-stop", "mds ok-to-stop", "config-key get", *CHANGES} - {"mgr fail"}
 
 

@@ -1,0 +1,81 @@
+# Counts the copies that each PG keeps without some OSDs. `osd ok-to-stop` is not enough: it says nothing of OSDs that
+# are down already, it does not know the sites of a stretched pool, and in 20.2.4 it looks only at a PG's last OSD.
+# uses: cluster.py
+from typing import Any, Dict, Iterable, List, NamedTuple, Set
+
+from cluster import OSDS, PGS, Cluster, read
+
+BRIEF_PGS, TREE = "pg dump pgs_brief", "osd tree"
+NO_ITEM = 2147483647
+PEERING = {"peering", "activating"}
+
+
+class Shortage(NamedTuple):
+    """The ids of the PGs that would not serve clients, by reason."""
+    copies: List[str]
+    sites: List[str]
+    unknown: List[str]
+
+
+def is_stretched(pool: Any) -> bool:
+    return bool(pool.get("peering_crush_bucket_count"))
+
+
+def with_pgs(cluster: Cluster) -> Cluster:
+    """Adds what count() needs. The full list of PGs loads the manager, and only a degraded PG requires it."""
+    answers = dict(read(BRIEF_PGS, *([TREE] if any(map(is_stretched, cluster[OSDS]["pools"])) else [])).answers)
+    if any("degraded" in pg["state"] for pg in answers[BRIEF_PGS].get("pg_stats", [])):
+        answers.update(read(PGS).answers)
+    return Cluster({**cluster.answers, **answers}, cluster.inventory)
+
+
+def holders(pg: Any) -> Set[int]:
+    """Returns the OSDs that have all objects of a PG. An erasure-coded shard is written as 3(1)."""
+    state = pg["state"].split("+")
+    if "degraded" not in state or "peering" in state:
+        return set(pg["acting"])
+    names = [str(shard).partition("(")[0] for shard in pg["avail_no_missing"]]
+    return {int(name) for name in names if name != "NONE"}
+
+
+def sites(tree: Any, type_id: int) -> Dict[int, int]:
+    """Returns for each OSD the CRUSH bucket of this type that it is in."""
+    items = {item["id"]: item for item in tree["nodes"]}
+
+    def osds_under(number: int) -> Iterable[int]:
+        return [number] if number >= 0 else [osd for child in items[number]["children"] for osd in osds_under(child)]
+
+    return {osd: number for number, item in items.items() if item["type_id"] == type_id for osd in osds_under(number)}
+
+
+def can_peer(pool: Any, site_of: Dict[int, int], osds: Set[int]) -> bool:
+    """As Ceph's stretch_set_can_peer. The rule holds until the monitors of a whole site are down too."""
+    present = {site_of[osd] for osd in osds if osd in site_of}
+    return (len(present) >= pool["peering_crush_bucket_count"]
+            and pool["peering_crush_bucket_mandatory_member"] in present | {NO_ITEM})
+
+
+def count(cluster: Cluster, going: Set[int]) -> Shortage:
+    """Judges every PG: one that has lost a stopped OSD no longer names it. The OSD map is newer than the PGs' reports."""
+    up = {osd["osd"] for osd in cluster[OSDS]["osds"] if osd["up"]}
+    pools = {str(pool["pool"]): pool for pool in cluster[OSDS]["pools"]}
+    barriers = {pool["peering_crush_bucket_barrier"] for pool in pools.values() if is_stretched(pool)}
+    site_of = {barrier: sites(cluster[TREE], barrier) for barrier in barriers}
+    # OSDs that have just stopped make their PGs peer for a moment.
+    working = {"active"} | (PEERING if going - up else set())
+    pgs = cluster[PGS if PGS in cluster.answers else BRIEF_PGS].get("pg_stats", [])
+    found = Shortage([], [], [])
+    for pg in pgs:
+        state, pool = set(pg["state"].split("+")), pools.get(pg["pgid"].partition(".")[0])
+        left = (holders(pg) & up) - going
+        if pool is None or "unknown" in state or (state & PEERING and not state & working):
+            found.unknown.append(pg["pgid"])
+        elif len(left) < pool["min_size"]:
+            found.copies.append(pg["pgid"])
+        elif is_stretched(pool) and not can_peer(pool, site_of[pool["peering_crush_bucket_barrier"]], left):
+            found.sites.append(pg["pgid"])
+        elif not state & working:
+            found.copies.append(pg["pgid"])
+    reported = {pg["pgid"].partition(".")[0] for pg in pgs}
+    found.unknown.extend(f"{number}.*" for number in pools if number not in reported)
+    return found

@@ -1,0 +1,127 @@
+#!/usr/bin/env python3
+# Checks that the cluster can spare the host, and warns of other daemons that are down, of health problems and of flags.
+# uses: cephcli.py check-data.py check-flags.py check-health.py check-pgs-back.py cluster.py going.py
+# uses: maintenance.py plugin.py record.py services.py spare.py
+# Arguments: NODE... They may still run, or be drained or down already: the check is about the hosts that remain.
+import copy
+import re
+import time
+from importlib import import_module
+from typing import List, Optional, Sequence
+
+import going
+import maintenance
+import record
+import services
+import spare
+from cephcli import NoQuorum, polls
+from cluster import FILESYSTEMS, HOSTS, MANAGERS, OSDS, RECORD, STATUS, Cluster, read
+from plugin import CRITICAL, OK, WARNING, Failure, Result, check, listed, verb
+
+data, flags, health, pgs = (import_module("check-" + name) for name in ("data", "flags", "health", "pgs-back"))
+
+SETTLING_SECONDS = 75
+NEW_MANAGER_SECONDS = 15
+# Each type of CRUSH bucket has its own health check, such as OSD_CHASSIS_DOWN. others_down() names the OSDs.
+BUCKET_DOWN = re.compile(r"OSD_\w+_DOWN")
+
+
+def is_settling(cluster: Cluster, now: float) -> bool:
+    """Tells whether a monitor or an OSD has just come or gone, and what that causes has not passed yet."""
+    age = min(cluster[STATUS]["quorum_age"], now - cluster[STATUS]["osdmap"]["osd_up_since"])
+    return age < SETTLING_SECONDS and bool(pgs.by_summary(cluster) or "MON_CLOCK_SKEW" in services.passing(cluster))
+
+
+def has_left(cluster: Cluster, hosts: Sequence[str]) -> bool:
+    """Tells whether these hosts are out of service, or on their way. A dead disk that is marked out does not count."""
+    down = cluster.monitors_down() + [osd for osd in cluster.osds_down() if cluster.osds()[osd]["in"]]
+    return bool(cluster.daemons_on(hosts).intersection(down) or set(hosts).intersection(record.of(cluster).hosts))
+
+
+def discounted(cluster: Cluster, hosts: Sequence[str]) -> Cluster:
+    """Returns the cluster without our noout on these hosts, and without the health checks that their absence raises."""
+    view = Cluster({**cluster.answers, STATUS: copy.deepcopy(cluster[STATUS]), OSDS: copy.deepcopy(cluster[OSDS])},
+                   cluster.inventory)
+    for osd in (osd for host in hosts for osd in record.of(cluster).hosts.get(host, ()) if cluster.has_noout(osd)):
+        view.osds()[osd]["state"].remove("noout")
+    passing = services.PASSING if has_left(cluster, hosts) else ()
+    view[STATUS]["health"]["checks"] = {code: each for code, each in cluster[STATUS]["health"]["checks"].items()
+                                        if code not in passing and not BUCKET_DOWN.fullmatch(code)}
+    return view
+
+
+def others_down(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    own = cluster.daemons_on(hosts)
+    monitors, osds = ([name for name in down if name not in own] for down in (cluster.monitors_down(), cluster.osds_down()))
+    down = monitors + osds
+    if not down:
+        return None
+    remedy = record.remedy(cluster, monitors + data.startable(cluster, osds), hosts)
+    return Result(WARNING, f"{listed(down)} {verb(len(down))} down.", cluster.located(down, "down"),
+                  cluster.cells(down, "down"), remedy, f"Start {verb(len(down), 'it', 'them')} first." if remedy else "")
+
+
+def unrecovered(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    """Stopped OSDs make PGs stale, peering and undersized. Only recovery is the sign of another cause then."""
+    found = pgs.by_summary(cluster)
+    if not found or (has_left(cluster, hosts) and not any(state & pgs.RECOVERING for state, _ in cluster.pg_states())):
+        return None
+    return found._replace(objects=[("PGs not recovered", "")])
+
+
+def without_mds(cluster: Cluster, hosts: Sequence[str]) -> Optional[Result]:
+    """Ceph forgets a stopped MDS, so this counts the ranks against the daemons of the other hosts."""
+    down = cluster.filesystems_down()
+    served = [fs for name, fs in cluster.filesystems().items() if name not in down]
+    daemons = cluster[FILESYSTEMS]["standbys"] + [mds for fs in served for mds in fs["info"].values()]
+    left = {f"mds.{mds['name']}" for mds in daemons if "laggy_since" not in mds} - cluster.daemons_on(hosts)
+    ranks = sum(len(fs["in"]) for fs in served)
+    if len(left) >= ranks:
+        return None
+    return Result(WARNING, f"CephFS needs {ranks} MDS, and the other hosts run {len(left)}.", [("too few MDS", "")],
+                  advice="Start an MDS on another host.")
+
+
+def warnings(cluster: Cluster, hosts: Sequence[str]) -> Result:
+    """Each warning has objects, so that accepting one does not accept another."""
+    view = discounted(cluster, hosts)
+    found = [each for each in (others_down(cluster, hosts), health.decide(view), flags.decide(view),
+                               unrecovered(cluster, hosts), without_mds(cluster, hosts)) if each and each.objects]
+    if not found:
+        return Result(OK, f"The cluster can spare {listed(hosts)}.")
+    advised = next((each for each in found if each.remedy), found[0])
+    return Result(WARNING, " ".join(each.sentence for each in found),
+                  [item for each in found for item in each.objects], [item for each in found for item in each.nodes],
+                  advised.remedy, advised.advice)
+
+
+def decide(cluster: Cluster, hosts: Sequence[str]) -> Result:
+    going.require(cluster, hosts)
+    return maintenance.refusal(cluster, hosts) or spare.refusal_of(cluster, hosts) or warnings(cluster, hosts)
+
+
+def settled(hosts: Sequence[str]) -> Cluster:
+    """Waits out what an earlier host's return, or a failover of the manager, still causes."""
+    begun = time.monotonic()
+    for _ in polls(SETTLING_SECONDS):
+        cluster = read(STATUS, HOSTS, OSDS, MANAGERS, FILESYSTEMS, RECORD)
+        awaits_reports = time.monotonic() - begun < NEW_MANAGER_SECONDS and any(
+            "unknown" in state for state, _ in cluster.pg_states())
+        if not awaits_reports and (has_left(cluster, hosts) or not is_settling(cluster, time.time())):
+            break
+    return cluster
+
+
+def main(nodes: List[str]) -> Result:
+    if not nodes:
+        raise Failure("Name at least one host.")
+    try:
+        cluster = settled(nodes)
+        hosts = [node for node in nodes if not going.is_client(cluster, node)]
+        return decide(cluster, hosts) if hosts else Result(OK, f"No Ceph daemon runs on {listed(nodes)}.")
+    except NoQuorum:
+        return Result(CRITICAL, "The monitors have no quorum.", [("quorum", "")], advice="Start the monitors that are down.")
+
+
+if __name__ == "__main__":
+    check(main)

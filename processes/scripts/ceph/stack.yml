@@ -1,0 +1,21 @@
+title: Ceph
+# A patch must leave these alone: Ceph is upgraded by its own procedure, monitors first.
+packages:
+  # Debian and RPM
+  - ceph
+  - ceph-*
+  - cephadm
+  - cephfs-*
+  - libcephfs*
+  - libcephsqlite*
+  - librados*
+  - librbd*
+  - librgw*
+  - python3-ceph*
+  - python3-rados
+  - python3-rbd
+  - python3-rgw
+  - rbd-*
+  # Debian only
+  - libsqlite3-mod-ceph*
+  - radosgw

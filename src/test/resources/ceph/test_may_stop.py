@@ -1,0 +1,183 @@
+import json
+import unittest
+from typing import Any, List
+from unittest import mock
+
+from bed import NODES, Bed, cluster, names, script
+
+OK, WARNING, CRITICAL, UNKNOWN = range(4)
+may_stop, copies, spare, plugin = script("may-stop"), script("copies"), script("spare"), script("plugin")
+NO_ITEM = 2147483647
+
+
+def ask(bed: Bed, *hosts: str) -> Any:
+    """Ceph approves of everything here, so each refusal is by our own count."""
+    with mock.patch.object(spare, "send", return_value=[plugin.Answer(0, json.dumps({"ok_to_stop": True}), "")]), \
+            mock.patch.object(copies, "with_pgs", lambda same: same), \
+            mock.patch.object(may_stop, "settled", return_value=bed):
+        return may_stop.main(list(hosts))
+
+
+def without_cephfs(nodes: str = NODES) -> Bed:
+    bed = Bed(nodes)
+    bed[cluster.FILESYSTEMS].update(filesystems=[], standbys=[])
+    return bed
+
+
+def granite_running_drained_and_down() -> List[Bed]:
+    def drained() -> Bed:
+        return without_cephfs().recorded(hosts={"granite": ["osd.1"]}).noout(1).stopped(1)
+
+    down = drained().without_monitor("granite").with_health("MON_DOWN", "OSD_CHASSIS_DOWN", "SLOW_OPS")
+    down[cluster.MANAGERS]["standbys"] = [{"name": "slate"}]
+    del down[cluster.HOSTS]["mgr"]["granite"]
+    return [without_cephfs(), drained(), down]
+
+
+def only_pg(bed: Bed, state: str, acting: List[int], **fields: Any) -> Bed:
+    bed[cluster.OSDS]["pools"][:] = [pool for pool in bed[cluster.OSDS]["pools"] if pool["pool"] == 2]
+    bed[cluster.PGS]["pg_stats"] = [dict(pgid="2.0", state=state, acting=acting, **fields)]
+    return bed
+
+
+class WhatRemains(unittest.TestCase):
+    def test_a_sound_cluster_spares_a_host_that_runs_is_drained_or_is_down(self) -> None:
+        self.assertEqual([ask(bed, "granite").status for bed in granite_running_drained_and_down()], [OK] * 3)
+
+    def test_a_second_monitor_that_is_lost_is_a_no(self) -> None:
+        answers = [ask(bed.without_monitor("slate"), "granite") for bed in granite_running_drained_and_down()]
+
+        self.assertEqual([(each.status, each.remedy) for each in answers], [(CRITICAL, "ceph-start-host slate")] * 3)
+
+    def test_second_osds_that_are_lost_are_a_no_also_before_the_pgs_report_it(self) -> None:
+        reported = [bed.stopped(3, 4) for bed in granite_running_drained_and_down()]
+        unreported = [bed.osd(3, 4, up=0) for bed in granite_running_drained_and_down()]
+
+        answers = [ask(bed, "granite") for bed in reported + unreported]
+
+        self.assertEqual([(each.status, each.remedy) for each in answers], [(CRITICAL, "ceph-start-host gravel")] * 6)
+
+    def test_a_loss_that_the_cluster_bears_is_the_same_warning(self) -> None:
+        beds = granite_running_drained_and_down()
+        for bed in beds:
+            only_pg(bed, "active+clean", [0, 1, 2]).dead(4).noout()
+
+        answers = [ask(bed, "granite") for bed in beds]
+
+        self.assertEqual([(each.status, names(each)) for each in answers], [(WARNING, ["osd.4", "noout is set"])] * 3)
+
+    def test_the_last_manager_is_a_no_also_when_it_has_stopped(self) -> None:
+        bed = without_cephfs()
+        bed[cluster.MANAGERS]["standbys"] = []
+        self.assertEqual(names(ask(bed, "basalt")), ["manager"])
+
+        bed[cluster.MANAGERS]["active_name"] = ""
+        self.assertEqual((ask(bed, "basalt").status, names(ask(bed, "basalt"))), (CRITICAL, ["manager"]))
+
+    def test_ranks_are_counted_against_the_mds_of_the_other_hosts(self) -> None:
+        bed = Bed()
+        self.assertEqual(ask(bed, "gravel").status, OK)
+
+        bed[cluster.FILESYSTEMS]["standbys"] = []
+        bed.filesystems()["docs"]["info"]["gid_4280"]["laggy_since"] = "2026-12-26T08:50:00.000000+0000"
+        self.assertEqual(names(ask(bed, "gravel")), ["too few MDS"])
+
+    def test_slow_operations_count_until_the_host_can_be_their_cause(self) -> None:
+        answers = [ask(bed.with_health("SLOW_OPS", "OSD_FULL"), "granite") for bed in granite_running_drained_and_down()]
+
+        self.assertEqual(list(map(names, answers)), [["OSD_FULL", "SLOW_OPS"], ["OSD_FULL"], ["OSD_FULL"]])
+
+    def test_no_quorum_is_a_no(self) -> None:
+        with mock.patch.object(may_stop, "read", side_effect=script("cephcli").NoQuorum()):
+            self.assertEqual(may_stop.main(["granite"]).status, CRITICAL)
+
+
+class WhichHosts(unittest.TestCase):
+    def test_a_client_may_go_whatever_the_cluster_lacks(self) -> None:
+        self.assertEqual(ask(Bed().without_monitor("slate"), "clay").status, OK)
+
+    def test_a_misspelt_name_or_none_is_refused(self) -> None:
+        self.assertRaises(plugin.Failure, ask, Bed(), "gravle")
+        self.assertRaises(plugin.Failure, ask, Bed())
+        self.assertRaises(plugin.Failure, ask, Bed(NODES + "\npebble 10.79.0.16 osd"), "pebble")
+
+    def test_a_host_that_ceph_has_forgotten_may_go_unless_it_could_be_an_unlisted_one(self) -> None:
+        nodes = NODES + "\npebble 10.79.0.16 mds,rgw"
+
+        self.assertEqual(ask(Bed(nodes), "pebble").status, OK)
+        self.assertRaises(plugin.Failure, ask, Bed(nodes).with_gateways("gw-1"), "pebble")
+
+    def test_a_host_in_maintenance_is_left_to_cephadm(self) -> None:
+        bed = Bed().with_health("HOST_IN_MAINTENANCE")
+        details = [{"message": "gravel.lab.example is in maintenance"}]
+        bed.answers["health detail"] = {"checks": {"HOST_IN_MAINTENANCE": {"detail": details}}}
+
+        result = ask(bed, "gravel")
+
+        self.assertEqual((result.status, result.remedy), (CRITICAL, ""))
+        self.assertIn("ceph orch host maintenance exit gravel.lab.example", result.advice)
+        self.assertIsNone(script("maintenance").refusal(bed, ["slate"]))
+
+
+class OwnCount(unittest.TestCase):
+    def status(self, bed: Bed, *hosts: str) -> int:
+        return spare.counted(bed, hosts).status
+
+    def test_a_degraded_pg_whose_first_osd_goes_is_refused_although_ceph_approves(self) -> None:
+        bed = only_pg(without_cephfs(), "active+undersized+degraded", [0, 1], avail_no_missing=["0", "1"])
+
+        self.assertEqual((ask(bed, "basalt").status, names(ask(bed, "basalt"))), (CRITICAL, ["osd.0"]))
+
+    def test_an_osd_that_still_lacks_objects_is_no_copy(self) -> None:
+        bed = only_pg(Bed(), "active+recovering+degraded", [0, 1, 2], avail_no_missing=["0", "1"])
+
+        self.assertEqual([self.status(bed, host) for host in ("basalt", "granite", "slate")], [CRITICAL, CRITICAL, OK])
+
+    def test_erasure_coded_shards_and_their_holes(self) -> None:
+        degraded = only_pg(Bed(), "active+undersized+degraded", [0, NO_ITEM, 2, 3], avail_no_missing=["0(0)", "2(2)", "3(3)"])
+        empty = only_pg(Bed(), "active+undersized", [0, NO_ITEM, 2, 3])
+
+        for bed in (degraded, empty):
+            bed[cluster.OSDS]["pools"][0]["min_size"] = 3
+            self.assertEqual([self.status(bed, "basalt"), self.status(bed, "granite")], [CRITICAL, OK])
+
+    def test_peering_is_excused_only_after_the_hosts_osds_have_stopped(self) -> None:
+        self.assertEqual(self.status(only_pg(Bed(), "peering", [0, 1, 2]), "basalt"), UNKNOWN)
+        self.assertEqual(self.status(only_pg(Bed(), "peering", [1, 2]).osd(0, up=0), "basalt"), OK)
+        self.assertEqual(self.status(only_pg(Bed(), "stale+active+clean", [0, 1, 2]).osd(0, up=0), "basalt"), OK)
+
+    def test_a_pg_that_is_down_unknown_or_unlisted_is_never_a_yes(self) -> None:
+        self.assertEqual(self.status(only_pg(Bed(), "down", [1, 2]).osd(0, up=0), "basalt"), CRITICAL)
+        self.assertEqual(self.status(only_pg(Bed(), "unknown", []), "basalt"), UNKNOWN)
+        bed = Bed()
+        del bed[cluster.PGS]["pg_stats"]
+        self.assertEqual(self.status(bed, "basalt"), UNKNOWN)
+
+
+class StretchMode(unittest.TestCase):
+    """basalt and granite are one site, slate and gravel the other."""
+
+    def stretched(self, acting: List[int], sites: int = 2, mandatory: int = NO_ITEM) -> Bed:
+        bed = only_pg(Bed(), "active+clean", acting)
+        bed[cluster.OSDS]["pools"][0].update(size=4, min_size=sites, peering_crush_bucket_count=sites,
+                                             peering_crush_bucket_barrier=8, peering_crush_bucket_mandatory_member=mandatory)
+        buckets = {-1: (11, [-2, -3]), -2: (8, [-4, -5]), -3: (8, [-6, -7]),
+                   -4: (1, [0]), -5: (1, [1]), -6: (1, [2]), -7: (1, [3, 4])}
+        bed.answers["osd tree"] = {"nodes": [{"id": osd, "type_id": 0} for osd in range(5)] + [
+            {"id": number, "type_id": type_id, "children": children} for number, (type_id, children) in buckets.items()]}
+        return bed
+
+    def test_a_whole_site_is_refused_although_min_size_holds(self) -> None:
+        bed = self.stretched([0, 1, 2, 3])
+
+        self.assertEqual(spare.counted(bed, ["slate", "gravel"]).status, CRITICAL)
+        self.assertEqual(spare.counted(bed, ["basalt", "gravel"]).status, OK)
+
+    def test_the_last_host_of_a_site_is_refused(self) -> None:
+        self.assertEqual(spare.counted(self.stretched([0, 1, 3]).osd(2, up=0), ["gravel"]).status, CRITICAL)
+
+    def test_in_degraded_stretch_mode_only_the_surviving_site_counts(self) -> None:
+        bed = self.stretched([0, 1, 2, 3], sites=1, mandatory=-2)
+
+        self.assertEqual(spare.counted(bed, ["basalt", "granite"]).status, CRITICAL)
+        self.assertEqual(spare.counted(bed, ["slate", "gravel"]).status, OK)
