@@ -49,7 +49,7 @@ public final class ScriptedCeph extends ScriptedCluster {
         if (answers.containsKey(script)) {
             return answers.get(script);
         }
-        if (!script.matches("(check|list|wait)-.*")) {
+        if (!script.matches("(check|list|may|wait)-.*")) {
             changed("run", script);
         }
         return prints(script.equals("restore") ? "{\"unrecorded\": \"\"}" : "OK");
