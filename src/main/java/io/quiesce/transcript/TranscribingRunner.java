@@ -86,7 +86,7 @@ public final class TranscribingRunner implements CommandRunner {
      * Call it after the outcome of the whole piece of work is stored.
      */
     public void forgetActs() {
-        transcript.acts(origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
+        transcript.acts(origin.runId(), origin.workId()).forEach(act -> wire.forget(act.target(), act.id()));
     }
 
     /**

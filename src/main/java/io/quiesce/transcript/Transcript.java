@@ -197,13 +197,14 @@ public final class Transcript {
     public record ActOnNode(Target target, String id) {}
 
     /** Returns the distinct acts, from all rounds of a piece of work, that may have reached their nodes. */
-    List<ActOnNode> acts(String workId) {
+    List<ActOnNode> acts(String runId, String workId) {
         String sql =
                 """
                 select distinct cluster, node, command_id from command c
-                where work_id = ? and kind = 'act' and (outcome is null or outcome <> 'not started') and %s"""
+                where root_id = ? and work_id = ? and kind = 'act'
+                  and (outcome is null or outcome <> 'not started') and %s"""
                         .formatted(NOT_HELD);
-        return jdbc.sql(sql).param(workId).query(Transcript::act).list();
+        return jdbc.sql(sql).params(runId, workId).query(Transcript::act).list();
     }
 
     /**

@@ -118,6 +118,7 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
                 .contains(run.id())
                 .doesNotContain(child.id());
         run.endsAt(DONE);
+        time.indexCommands();
 
         assertThat(found(Map.of("changed", "yes"))).contains(run.id()).doesNotContain(child.id());
         assertThat(found(Map.of("node", "db-2"))).contains(child.id());

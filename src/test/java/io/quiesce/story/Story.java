@@ -60,7 +60,8 @@ public abstract class Story<C extends ScriptedCluster> {
             "caution",
             "cluster_state",
             "series",
-            "run_time");
+            "run_time",
+            "unread_command");
 
     private final Function<Clock, C> newHosts;
 

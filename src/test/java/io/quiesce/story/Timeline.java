@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.execution.ManualWork;
 import io.quiesce.scenario.MovableClock;
+import io.quiesce.transcript.ManualWords;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -45,6 +46,7 @@ public final class Timeline {
 
     private final ManagementService jobs;
     private final ManualWork steps;
+    private final ManualWords words;
     private final JdbcClient jdbc;
     private final MovableClock clock;
 
@@ -54,6 +56,7 @@ public final class Timeline {
     public Timeline(ApplicationContext beans) {
         beans.getBean(JobExecutor.class).shutdown();
         this.steps = new ManualWork(beans);
+        this.words = new ManualWords(beans);
         this.jobs = beans.getBean(ManagementService.class);
         this.jdbc = beans.getBean(JdbcClient.class);
         this.clock = beans.getBean(MovableClock.class);
@@ -100,6 +103,11 @@ public final class Timeline {
                 awaitThreads();
             }
         } while (runNextJob());
+    }
+
+    /** Lets the run search find the nodes and the words of the commands that were sent so far. */
+    public void indexCommands() {
+        words.indexAll();
     }
 
     private void awaitThreads() {
