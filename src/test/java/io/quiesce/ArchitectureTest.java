@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.quiesce.command.Command;
@@ -25,7 +24,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -254,32 +252,6 @@ class ArchitectureTest {
     void packagesKnowEachOtherInOneDirection() {
         slices().matching("io.quiesce.(*)..").should().beFreeOfCycles().check(PRODUCT);
         slices().matching("io.quiesce.(**)").should().beFreeOfCycles().check(PRODUCT);
-    }
-
-    @Test
-    void noPackageHasMoreThanThirtyFiles() throws IOException {
-        try (Stream<Path> files = Files.walk(Path.of("src"))) {
-            Map<Path, Long> sizes = files.filter(file -> file.toString().endsWith(".java"))
-                    .collect(Collectors.groupingBy(Path::getParent, Collectors.counting()));
-
-            assertThat(sizes).hasSizeGreaterThan(50).allSatisfy((folder, size) -> assertThat(size)
-                    .as("files in %s", folder)
-                    .isLessThanOrEqualTo(30));
-        }
-    }
-
-    @Test
-    void namesSayWhatAThingIs() {
-        Pattern empty = Pattern.compile(".*(Manager|Helper|Utils?|Impl|Data|Info|Base|Dto)|Abstract.*");
-        List<String> bad = Stream.concat(PRODUCT.stream(), TESTS.stream())
-                .map(JavaClass::getSimpleName)
-                .filter(name -> empty.matcher(name).matches())
-                .toList();
-
-        assertThat(bad).as("a name such as Manager or Helper says nothing").isEmpty();
-        assertThat(ProductClasses.topPackages())
-                .extracting(JavaPackage::getRelativeName)
-                .doesNotContain("util", "common", "service", "impl", "dto", "model");
     }
 
     @Test

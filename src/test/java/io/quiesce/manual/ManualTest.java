@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -17,15 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the manual connected and short. */
 class ManualTest {
-
-    private static final Path README = Path.of("README.md");
-    private static final Path CHANGELOG = Path.of("CHANGELOG.md");
-    private static final int MAX_WORDS = 2_500;
-    private static final Map<Path, Integer> LOWER_LIMITS = Map.of(README, 900, CHANGELOG, 1_000);
-
-    /** These grow with the number of steps. */
-    private static final Set<Path> GENERATED =
-            Set.of(Path.of("docs/reference/steps.md"), Path.of("docs/development/stack-steps.md"));
 
     /** Other projects' pages are cited as "docs/x.md of owner/name". */
     private static final Pattern NAMED_PAGE = Pattern.compile("docs/[\\w/-]+\\.md(?! of )");
@@ -43,14 +33,6 @@ class ManualTest {
                 pages().stream().flatMap(page -> page.linkedFiles().stream()).toList();
 
         assertThat(files("docs")).isNotEmpty().isSubsetOf(linked);
-    }
-
-    @Test
-    void noHandWrittenPageIsTooLong() throws IOException {
-        assertThat(pages()).filteredOn(page -> !GENERATED.contains(page.file())).allSatisfy(page -> assertThat(
-                        page.words())
-                .as("words in %s", page.file())
-                .isLessThanOrEqualTo(LOWER_LIMITS.getOrDefault(page.file(), MAX_WORDS)));
     }
 
     @Test

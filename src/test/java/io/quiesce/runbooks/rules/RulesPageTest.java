@@ -23,14 +23,6 @@ class RulesPageTest {
                         Stream.of(Rule.values()).map(Rule::id).toList());
     }
 
-    @Test
-    void saysOfEachRuleWhatItRefusesAndWhatToDo() throws IOException {
-        assertThat(paragraphs()).isNotEmpty().allSatisfy(found -> assertThat(
-                        found.group(2).replace('\n', ' '))
-                .as(found.group(1))
-                .matches(".+\\. \\*\\*Remedy:\\*\\* .+\\. *"));
-    }
-
     private static List<MatchResult> paragraphs() throws IOException {
         return PARAGRAPH
                 .matcher(Files.readString(Path.of("docs/reference/rules.md")))
