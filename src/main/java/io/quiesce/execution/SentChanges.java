@@ -2,8 +2,10 @@ package io.quiesce.execution;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import java.time.Clock;
@@ -11,7 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -25,8 +29,8 @@ public final class SentChanges {
 
     private static final String SENT_BY_WORK =
             """
-            select sent_at, exit_code, own from (
-                select c.no, c.sent_at, c.exit_code, c.outcome, not exists (
+            select no, command_id, sent_at, exit_code, outcome, own from (
+                select c.no, c.command_id, c.sent_at, c.exit_code, c.outcome, not exists (
                     select 1 from command o
                     where o.root_id = c.root_id and o.command_id = c.command_id and o.work_id <> c.work_id) as own
                 from command c
@@ -46,7 +50,18 @@ public final class SentChanges {
     }
 
     /** A transcript line in which this piece of work started or polled a copy of the change. */
-    private record Recorded(boolean isOwn, Instant sentAt, boolean succeeded) {}
+    private record Recorded(
+            long number,
+            String commandId,
+            boolean isOwn,
+            Instant sentAt,
+            boolean wasAnswered,
+            @Nullable Integer exitCode) {
+
+        boolean succeeded() {
+            return exitCode != null && exitCode == 0;
+        }
+    }
 
     /** Polls the copy that this try has sent, or else the one whose end an earlier try did not see. Empty if neither exists. */
     public Optional<SentChange> latest(StepContext context, Target target, Command change) {
@@ -61,6 +76,54 @@ public final class SentChanges {
         Instant firstPoll = recorded.stream().map(Recorded::sentAt).findFirst().orElse(Instant.now(clock));
         return held.awaitEarlier(context, target, change.id(), change.deadline())
                 .map(result -> new SentChange(result, false, since(firstPoll)));
+    }
+
+    /**
+     * Like {@link #latest}, but never starts the change. If this try's launch was lost on its way, the result is empty,
+     * so that the step repeats its checks before it sends again.
+     */
+    public Optional<SentChange> latestDelivered(StepContext context, Target target, Command change) {
+        List<Recorded> own = own(context, target, change);
+        if (own.isEmpty() || own.get(own.size() - 1).wasAnswered()) {
+            return latest(context, target, change);
+        }
+        Command arrival = change.withId(own.get(0).commandId()).arrivalProbe();
+        CommandResult result = context.runner().run(target, arrival);
+        if (result instanceof Exited answer && answer.code() <= 1) {
+            return answer.ok() ? latest(context, target, change) : Optional.empty();
+        }
+        CommandResult unknown = new ConnectionLost(Reading.endingText(result), Output.EMPTY, Output.EMPTY);
+        return Optional.of(new SentChange(unknown, true, since(own.get(0).sentAt())));
+    }
+
+    /** Returns the time since this try first sent the change; zero if it has not. */
+    public Duration waited(StepContext context, Target target, Command change) {
+        return own(context, target, change).stream()
+                .findFirst()
+                .map(first -> since(first.sentAt()))
+                .orElse(Duration.ZERO);
+    }
+
+    /** Returns the last exit of this try's copy as the record has it, with its error output. Asks no node. */
+    public Optional<Exited> recordedExit(StepContext context, Target target, Command change) {
+        String sql = "select text from command_output where command_no = ? and stream = 'err'";
+        return own(context, target, change).stream()
+                .filter(line -> line.exitCode() != null)
+                .reduce((earlier, later) -> later)
+                .map(line -> new Exited(
+                        Objects.requireNonNull(line.exitCode()),
+                        Output.EMPTY,
+                        Output.of(jdbc.sql(sql)
+                                .param(line.number())
+                                .query(String.class)
+                                .optional()
+                                .orElse(""))));
+    }
+
+    private List<Recorded> own(StepContext context, Target target, Command change) {
+        return recorded(context, target, change).stream()
+                .filter(Recorded::isOwn)
+                .toList();
     }
 
     /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
@@ -80,9 +143,12 @@ public final class SentChanges {
                 .param("node", target.node())
                 .param("id", "%." + change.id())
                 .query((row, index) -> new Recorded(
+                        row.getLong("no"),
+                        row.getString("command_id"),
                         row.getBoolean("own"),
                         row.getObject("sent_at", OffsetDateTime.class).toInstant(),
-                        "0".equals(row.getString("exit_code"))))
+                        List.of("exited", "timed out").contains(String.valueOf(row.getString("outcome"))),
+                        row.getObject("exit_code", Integer.class)))
                 .list();
     }
 

@@ -39,6 +39,9 @@ public final class PowerOff {
          * @param machineId the id of that machine; empty if it reported none
          */
         record WrongNode(String machineId) implements PowerOffAnswer {}
+
+        /** A package manager or an inhibitor has kept the node on. */
+        record Blocked() implements PowerOffAnswer {}
     }
 
     /**
@@ -58,6 +61,9 @@ public final class PowerOff {
                 String output = exited.out().text().strip();
                 return new Reading.Read<>(new PowerOffAnswer.WrongNode(output.replaceFirst("^wrong node:\\s*", "")));
             }
+            if (BlockerProbe.hasStopped(exited)) {
+                return new Reading.Read<>(new PowerOffAnswer.Blocked());
+            }
             if (exited.ok()) {
                 return new Reading.Read<>(new PowerOffAnswer.Requested());
             }
@@ -73,9 +79,9 @@ public final class PowerOff {
                 + """
                 if [ "$id" != %s ]; then printf 'wrong node: %%s\n' "$id"; exit %d; fi
                 sleep 1
-                shutdown -h now
+                %sshutdown -h now
                 """
-                        .formatted(CommandLine.quote(expectedMachineId), WRONG_NODE);
+                        .formatted(CommandLine.quote(expectedMachineId), WRONG_NODE, BlockerProbe.GUARD);
     }
 
     /** Whether a request that was not answered may have reached the node all the same. */

@@ -14,6 +14,7 @@ import java.util.List;
 
 /** The commands that patch and reboot a node. The inventory's lines run in the locale of the host. */
 @Sends(value = "shutdown -r now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)")
+@Sends(value = "systemctl reboot", source = "systemd 252, systemctl(1)", seen = "252")
 public final class Reboot {
 
     /** A node that goes down may leave the connection hanging, so the answer is not awaited for long. */
@@ -30,7 +31,7 @@ public final class Reboot {
 
     /**
      * Returns the change that reboots this machine out of this boot, and does nothing in any other. So no repetition can
-     * reboot twice, even if the job directory is lost with the boot.
+     * reboot twice, even if the job directory is lost with the boot. It also does nothing beside a {@link Blocker}.
      */
     public static Command request(String machineId, String bootId) {
         if (machineId.isBlank() || bootId.isBlank()) {
@@ -40,9 +41,14 @@ public final class Reboot {
                 + Identity.READ_BOOT_ID
                 + """
                 if [ "$id" != %s ] || [ "$boot" != %s ]; then echo 'another machine or boot' >&2; exit %d; fi
+                %sif ! command -v shutdown >/dev/null; then systemctl reboot; exit; fi
                 shutdown -r now
                 """
-                        .formatted(CommandLine.quote(machineId), CommandLine.quote(bootId), OTHER_BOOT);
+                        .formatted(
+                                CommandLine.quote(machineId),
+                                CommandLine.quote(bootId),
+                                OTHER_BOOT,
+                                BlockerProbe.GUARD);
         return Command.act("reboot", script, REQUEST_POLL);
     }
 
@@ -51,6 +57,7 @@ public final class Reboot {
         return result instanceof Exited exited
                 && !exited.ok()
                 && exited.code() != OTHER_BOOT
+                && !BlockerProbe.hasStopped(exited)
                 && exited.code() <= KILLED;
     }
 

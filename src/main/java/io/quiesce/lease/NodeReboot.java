@@ -70,6 +70,11 @@ public record NodeReboot(
         return new NodeReboot(runId, node, State.REQUESTED, patched, kernel, boot, withInit, now, "", "", "");
     }
 
+    /** The node has answered that it did nothing. */
+    public NodeReboot withdrawn() {
+        return new NodeReboot(runId, node, State.PLANNED, patched, kernelBefore, bootBefore, false, null, "", "", "");
+    }
+
     public NodeReboot accepted(Instant now) {
         return new NodeReboot(
                 runId, node, State.ACCEPTED, patched, kernelBefore, bootBefore, awaitsInit, now, "", "", "");

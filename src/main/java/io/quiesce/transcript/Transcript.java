@@ -397,6 +397,12 @@ public final class Transcript {
         }
     }
 
+    /** Returns the nodes that have accepted a power-off request of this piece of work. */
+    public Set<String> acceptedPowerOffs(String workId) {
+        String sql = "select node from command where work_id = ? and kind = 'last_act' and exit_code = 0";
+        return jdbc.sql(sql).param(workId).query(String.class).set();
+    }
+
     /** Maps each node to the time of the run's latest power-off request. Ignores unsent and refused requests. */
     public Map<String, Instant> powerOffRequests(String runId) {
         Map<String, Instant> asked = new TreeMap<>();

@@ -38,6 +38,7 @@ class PowerOffTest {
                 .file("/effects", "")
                 .file("/etc/openvstorage_id", "M1\n")
                 .program("sleep", "exit 0")
+                .program("ps", "echo '1 Ss systemd'")
                 .program("shutdown", "echo \"shutdown $*\" >> \"$root/effects\"");
     }
 
@@ -57,6 +58,14 @@ class PowerOffTest {
 
         assertThat(request("feed")).isEqualTo(new PowerOffAnswer.Requested());
         await().until(() -> !host.read("/effects").isEmpty());
+    }
+
+    @Test
+    void leavesANodeOnThatIsBeingUpgraded() {
+        host.program("ps", "echo '71 S dpkg'");
+
+        assertThat(request("M1")).isEqualTo(new PowerOffAnswer.Blocked());
+        assertThat(host.read("/effects")).isEmpty();
     }
 
     @Test

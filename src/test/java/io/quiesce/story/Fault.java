@@ -28,6 +28,12 @@ public enum Fault {
     /** After a reboot the node has another machine id. */
     REINSTALLED_AT_REBOOT,
     PATCH_FAILS,
+    /** Somebody else's upgrade holds the lock of dpkg. */
+    FOREIGN_UPGRADE,
+    /** The node gets {@link #FOREIGN_UPGRADE} just as the command to reboot or to shut down arrives. */
+    LATE_FOREIGN_UPGRADE,
+    /** A backup holds a blocking shutdown inhibitor. */
+    INHIBITOR,
     /** The command that says whether the node needs a reboot is missing. */
     NEEDED_UNKNOWN,
     /** The inventory's health check is critical. */

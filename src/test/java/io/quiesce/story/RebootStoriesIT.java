@@ -2,6 +2,7 @@ package io.quiesce.story;
 
 import static io.quiesce.steps.support.StepFailureReason.BOOT_NOT_FINISHED;
 import static io.quiesce.steps.support.StepFailureReason.CHECK_FAILED;
+import static io.quiesce.steps.support.StepFailureReason.NODE_BUSY;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_DOWN;
 import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
@@ -15,6 +16,7 @@ import io.quiesce.lease.NodeReboots;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.hosts.HostCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +147,62 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
 
         run.endsAt("End_HostIsBack");
         assertThat(hosts.changes("reboot")).containsExactly("db-1");
+    }
+
+    @Test
+    void aRebootWaitsForSomebodyElsesUpgradeWithoutAQuestion() {
+        hosts.fault("db-1", Fault.FOREIGN_UPGRADE);
+        StoryRun run = reboot("patch").approve();
+        time.pass(Duration.ofMinutes(2));
+        assertThat(hosts.changes()).containsExactly("halt ledger");
+
+        hosts.fix("db-1", Fault.FOREIGN_UPGRADE);
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes()).containsExactly("halt ledger", "patch db-1", "reboot db-1", "start ledger");
+    }
+
+    @Test
+    void anInhibitorThatStaysIsNamedAndDoesNotHoldUpThePatch() {
+        hosts.fault("db-1", Fault.INHIBITOR);
+        StoryRun run = reboot("patch").approve();
+
+        StoryRun.Question failure = run.failsAt(REBOOT, "db-1").because(NODE_BUSY);
+        assertThat(failure.shows("failure").path("text").asText()).contains("backup (pid 977)", "Nightly backup");
+        assertThat(hosts.changes()).containsExactly("halt ledger", "patch db-1");
+        hosts.fix("db-1", Fault.INHIBITOR);
+        failure.answer("retry");
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes("reboot")).containsExactly("db-1");
+    }
+
+    @Test
+    void anUpgradeThatBeginsAfterTheProbeStopsTheCommandItself() {
+        hosts.fault("db-1", Fault.LATE_FOREIGN_UPGRADE);
+        StoryRun run = reboot().approve();
+        run.until("the upgrade", () -> hosts.has("db-1", Fault.FOREIGN_UPGRADE));
+        time.pass(Duration.ofMinutes(1));
+        assertThat(hosts.changes("reboot")).isEmpty();
+
+        hosts.fix("db-1", Fault.FOREIGN_UPGRADE);
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes("reboot")).containsExactly("db-1");
+    }
+
+    @Test
+    void aPowerOffWaitsOnlyOnTheHostThatIsBeingUpgraded() {
+        hosts.fault("db-1", Fault.LATE_FOREIGN_UPGRADE);
+        StoryRun run = start("hosts-shutdown", Map.of()).approve();
+
+        StoryRun.Question failure = run.failsAt("Task_ShutDownHosts", "db-1").because(NODE_BUSY);
+        assertThat(hosts.changes("shutdown")).containsExactly("db-2");
+        hosts.fix("db-1", Fault.FOREIGN_UPGRADE);
+        failure.answer("retry");
+
+        run.until("the power-off", () -> hosts.off().size() == 2);
+        assertThat(hosts.changes("shutdown")).containsExactly("db-2", "db-1");
     }
 
     @Test

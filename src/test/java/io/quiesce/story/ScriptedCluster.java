@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -65,9 +66,10 @@ public class ScriptedCluster implements CommandRunner {
                 ".*section room .*",
                 (node, line) ->
                         prints(new Framed().part("missing", "").part("ps", "").part("room", "")));
-        on(".*\nshutdown -h now\n", (node, line) -> shutDown(node));
+        on(".*\nshutdown -h now\n", (node, line) -> guard(node, line).orElseGet(() -> shutDown(node)));
+        on(".*'end of blockers'\n", (node, line) -> prints(blockers(node, line) + "end of blockers"));
         on(".*'end of boot'\n", (node, line) -> describeBoot(node));
-        on(".*\nshutdown -r now\n", this::reboot);
+        on(".*\nshutdown -r now\n", (node, line) -> guard(node, line).orElseGet(() -> reboot(node, line)));
         on("install-updates", (node, line) -> patch(node));
         on(
                 "needs-reboot",
@@ -202,6 +204,11 @@ public class ScriptedCluster implements CommandRunner {
 
     public void booted(String node) {}
 
+    /** Whether a package manager works on the node, so that the probe for package locks names it. */
+    public boolean isUpgrading(String node) {
+        return has(node, Fault.FOREIGN_UPGRADE);
+    }
+
     public final boolean has(String node, Fault fault) {
         return faults.contains(List.of(node, fault));
     }
@@ -333,6 +340,21 @@ public class ScriptedCluster implements CommandRunner {
             }
             booted(node);
         }
+    }
+
+    private String blockers(String node, String line) {
+        boolean isInhibited = has(node, Fault.INHIBITOR) && line.contains("package_managers; inhibitors");
+        return (isUpgrading(node) ? "package|4242|unattended-upgr|/var/lib/dpkg/lock-frontend\n" : "")
+                + (isInhibited ? "inhibitor|977|backup|Nightly backup\n" : "");
+    }
+
+    /** The check with which a command to reboot or to shut down begins. */
+    private Optional<CommandResult> guard(String node, String line) {
+        if (faults.remove(List.of(node, Fault.LATE_FOREIGN_UPGRADE))) {
+            fault(node, Fault.FOREIGN_UPGRADE);
+        }
+        String blockers = line.contains("blockers=$(") ? blockers(node, line) : "";
+        return blockers.isEmpty() ? Optional.empty() : Optional.of(new Exited(75, Output.of(blockers), Output.EMPTY));
     }
 
     private Exited shutDown(String node) {

@@ -87,7 +87,7 @@ public final class Reboots {
         return isNew;
     }
 
-    void withdrawRequest(String runId, String node) {
+    public void withdrawRequest(String runId, String node) {
         boots.setRebootRequested(runId, node, false);
     }
 

@@ -7,9 +7,12 @@ import io.quiesce.command.CommandResult.Reason;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.BlockerProbe;
 import io.quiesce.hosts.PowerOff;
 import io.quiesce.hosts.PowerOff.PowerOffAnswer;
+import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.hosts.EngineHost;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Failures;
@@ -35,23 +38,49 @@ public final class GoOffRequest {
     private final Transcript transcript;
     private final Decisions decisions;
     private final EngineHost engineHost;
+    private final BlockerWait blockers;
 
-    GoOffRequest(PresenceProbe presenceProbe, Transcript transcript, Decisions decisions, EngineHost engineHost) {
+    GoOffRequest(
+            PresenceProbe presenceProbe,
+            Transcript transcript,
+            Decisions decisions,
+            EngineHost engineHost,
+            BlockerWait blockers) {
         this.presenceProbe = presenceProbe;
         this.transcript = transcript;
         this.decisions = decisions;
         this.engineHost = engineHost;
+        this.blockers = blockers;
     }
 
     /**
-     * Sends the request to the nodes in parallel.
+     * Sends the request to the nodes in parallel. A node with a package manager or an inhibitor at work gets it in a
+     * later round, and does not hold up the others.
      *
      * @param step the step name to use in failures
      * @param machineIds the machine id of each node from the plan; a node with an empty id is not asked
      * @param skipping the consequence of skipping the nodes that fail
-     * @return a failure naming the nodes that may stay on; empty if there are none
+     * @return the outcome of the step; a failure names the nodes that may stay on
      */
-    public Optional<Failure> send(StepContext context, String step, Map<Target, String> machineIds, String skipping) {
+    public Outcome send(StepContext context, String step, Map<Target, String> machineIds, String skipping) {
+        Map<Target, String> due = new TreeMap<>(machineIds);
+        Set<String> accepted = transcript.acceptedPowerOffs(context.workId());
+        due.keySet().removeIf(target -> accepted.contains(target.node()));
+        Map<Target, String> busy = blockers.busy(context, due.keySet(), BlockerProbe::all);
+        due.keySet().removeAll(busy.keySet());
+        Optional<Failure> refused = due.isEmpty() ? Optional.empty() : sendTo(context, step, due, skipping, busy);
+        return blockers.outcome(context, step, busy, skipping)
+                .or(() -> refused.map(Outcome::disturbed))
+                .orElseGet(Outcome::done);
+    }
+
+    /** @param busy gets the nodes at which the request itself has met a blocker */
+    private Optional<Failure> sendTo(
+            StepContext context,
+            String step,
+            Map<Target, String> machineIds,
+            String skipping,
+            Map<Target, String> busy) {
         PowerOff powerOff = new PowerOff(context.runner());
         Set<String> askedBefore = transcript.powerOffRequests(context.runId()).keySet();
         Map<Target, String> refused = new TreeMap<>();
@@ -61,6 +90,8 @@ public final class GoOffRequest {
                 .forEach((target, reading) -> {
                     if (reading instanceof Reading.NotRead<PowerOffAnswer> lost && Sighting.mayBeOff(lost.result())) {
                         silent.add(target);
+                    } else if (reading.asOptional().orElse(null) instanceof PowerOffAnswer.Blocked) {
+                        busy.put(target, BlockerWait.JUST_BEGUN);
                     } else {
                         problem(reading).ifPresent(text -> refused.put(target, text));
                     }

@@ -86,9 +86,7 @@ public final class ShutDownHosts implements Step {
         }
         plans.require(context, SharedSteps.SHUT_DOWN_HOSTS);
         controllers.beforeChange(context.runId(), going, context.runner());
-        return request.send(context, name(), machineIds(context.runId(), going), SKIPPING)
-                .map(Outcome::disturbed)
-                .orElseGet(Outcome::done);
+        return request.send(context, name(), machineIds(context.runId(), going), SKIPPING);
     }
 
     private Map<Target, String> machineIds(String runId, List<Target> targets) {

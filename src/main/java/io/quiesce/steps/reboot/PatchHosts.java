@@ -18,10 +18,12 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
+import io.quiesce.hosts.BlockerProbe;
 import io.quiesce.hosts.Reboot;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
+import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
@@ -48,6 +50,7 @@ import org.springframework.stereotype.Component;
 final class PatchHosts implements Step {
 
     private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
+    private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run goes on.";
     private static final int SHOWN_LINES = 20;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -55,12 +58,14 @@ final class PatchHosts implements Step {
     private final RebootNodes nodes;
     private final NodeReboots reboots;
     private final SentChanges changes;
+    private final BlockerWait blockers;
 
-    PatchHosts(AnyPlan plans, RebootNodes nodes, NodeReboots reboots, SentChanges changes) {
+    PatchHosts(AnyPlan plans, RebootNodes nodes, NodeReboots reboots, SentChanges changes, BlockerWait blockers) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
         this.changes = changes;
+        this.blockers = blockers;
     }
 
     @Override
@@ -77,19 +82,23 @@ final class PatchHosts implements Step {
         }
         Map<Target, SentChange> sent = new TreeMap<>();
         context.fanOut()
-                .over(unpatched, target -> changes.latest(context, target, command(context, target)))
+                .over(unpatched, target -> changes.latestDelivered(context, target, command(context, target)))
                 .forEach((target, latest) ->
                         latest.filter(PatchHosts::counts).ifPresent(change -> sent.put(target, change)));
         List<Target> due =
                 unpatched.stream().filter(target -> !sent.containsKey(target)).toList();
-        Optional<Outcome> veto = nodes.veto(context, name(), due);
+        Map<Target, String> busy = blockers.busy(context, due, BlockerProbe::packageManagers);
+        Optional<Outcome> veto =
+                blockers.outcome(context, name(), busy, NOT_PATCHED).or(() -> nodes.veto(context, name(), due));
         if (veto.isPresent()) {
             return veto.get();
         }
         if (!due.isEmpty()) {
             context.fanOut()
                     .over(due, target -> changes.send(context, target, command(context, target)))
-                    .forEach((target, result) -> sent.put(target, new SentChange(result, true, Duration.ZERO)));
+                    .forEach((target, result) -> sent.put(
+                            target,
+                            new SentChange(result, true, changes.waited(context, target, command(context, target)))));
         }
         return judge(context, sent);
     }

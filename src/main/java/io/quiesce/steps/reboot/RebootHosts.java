@@ -10,11 +10,13 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.HeldActs;
+import io.quiesce.execution.SentChange;
 import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.BlockerProbe;
 import io.quiesce.hosts.Boot;
 import io.quiesce.hosts.Reboot;
 import io.quiesce.lease.NodeMachine;
@@ -22,6 +24,7 @@ import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
 import io.quiesce.lease.SeenMachine;
+import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.hosts.EngineHost;
 import io.quiesce.steps.hosts.Reboots;
 import io.quiesce.steps.plan.AnyPlan;
@@ -62,6 +65,7 @@ final class RebootHosts implements Step {
 
     private static final String SKIPPING =
             "The run goes on without proof that these nodes have rebooted. One that has got the command may still go down.";
+    private static final String NOT_REBOOTED = "These nodes are not rebooted. The run goes on.";
     private static final Duration MIN_PAUSE = Duration.ofMillis(200);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
@@ -71,6 +75,7 @@ final class RebootHosts implements Step {
     private final NodeMachines machines;
     private final Reboots boots;
     private final SentChanges changes;
+    private final BlockerWait blockers;
     private final EngineHost engineHost;
     private final DrainSettings settings;
 
@@ -81,6 +86,7 @@ final class RebootHosts implements Step {
             NodeMachines machines,
             Reboots boots,
             SentChanges changes,
+            BlockerWait blockers,
             EngineHost engineHost,
             DrainSettings settings) {
         this.plans = plans;
@@ -89,6 +95,7 @@ final class RebootHosts implements Step {
         this.machines = machines;
         this.boots = boots;
         this.changes = changes;
+        this.blockers = blockers;
         this.engineHost = engineHost;
         this.settings = settings;
     }
@@ -107,6 +114,10 @@ final class RebootHosts implements Step {
         return Outcome.done(Map.of("hostsLeftOut", nodes.isAnySkipped(context)));
     }
 
+    private static boolean hasChangedNothing(CommandResult result) {
+        return Reboot.isRefusal(result) || BlockerProbe.hasStopped(result);
+    }
+
     /** Probes the nodes once, and sends what is due. Only the step's own thread writes the records. */
     private final class Round {
 
@@ -114,6 +125,7 @@ final class RebootHosts implements Step {
         private final Map<String, NodeMachine> approved;
         private final Map<Target, NodeReboot> reboots = new TreeMap<>();
         private final NodeProblems problems = new NodeProblems();
+        private final Map<Target, String> busy = new TreeMap<>();
         private boolean isWaiting;
 
         Round(StepContext context) {
@@ -129,6 +141,8 @@ final class RebootHosts implements Step {
             Map<Target, Boot> due = probe();
             followEarlierRequests(due);
             dropUnneeded(due);
+            busy.putAll(blockers.busy(context, due.keySet(), BlockerProbe::all));
+            due.keySet().removeAll(busy.keySet());
             Optional<Outcome> veto = nodes.veto(context, name(), List.copyOf(due.keySet()));
             if (veto.isEmpty()) {
                 request(due);
@@ -136,7 +150,8 @@ final class RebootHosts implements Step {
             if (isWaiting) {
                 return Optional.of(Outcome.again(Pauses.after(context.waited().dividedBy(4), MIN_PAUSE, MAX_PAUSE)));
             }
-            return veto.or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
+            return veto.or(() -> blockers.outcome(context, name(), busy, NOT_REBOOTED))
+                    .or(() -> problems.outcome(name(), SKIPPING, failure -> failure));
         }
 
         /** Returns the nodes that may still need the command. */
@@ -172,13 +187,21 @@ final class RebootHosts implements Step {
         private void followEarlierRequests(Map<Target, Boot> due) {
             List<Target> requested =
                     due.keySet().stream().filter(target -> !isPlanned(target)).toList();
-            each(requested, target -> changes.latest(context, target, command(target)))
-                    .forEach((target, latest) -> latest.filter(
-                                    change -> change.isOwn() || !Reboot.isRefusal(change.result()))
-                            .ifPresent(change -> {
-                                due.remove(target);
-                                answered(target, change.result());
-                            }));
+            each(requested, this::earlierRequest).forEach((target, latest) -> latest.filter(
+                            change -> change.isOwn() || !hasChangedNothing(change.result()))
+                    .ifPresent(change -> {
+                        due.remove(target);
+                        answered(target, change.result());
+                    }));
+        }
+
+        /** A refusal stands even if the node cannot be asked for it again. */
+        private Optional<SentChange> earlierRequest(Target target) {
+            Command command = command(target);
+            return changes.recordedExit(context, target, command)
+                    .filter(Reboot::isRefusal)
+                    .map(refusal -> new SentChange(refusal, true, Duration.ZERO))
+                    .or(() -> changes.latestDelivered(context, target, command));
         }
 
         private void dropUnneeded(Map<Target, Boot> due) {
@@ -203,8 +226,11 @@ final class RebootHosts implements Step {
             if (!due.isEmpty()) {
                 plans.require(context, SharedSteps.REBOOT_HOSTS);
             }
-            due.forEach((target, boot) -> keep(
-                    target, rebootOf(target).requested(boot.kernel(), boot.id(), boot.isFinished(), context.now())));
+            due.forEach((target, boot) -> {
+                // a request that is sent again keeps its time, or the wait for it would never end
+                Instant first = Objects.requireNonNullElse(rebootOf(target).requestedAt(), context.now());
+                keep(target, rebootOf(target).requested(boot.kernel(), boot.id(), boot.isFinished(), first));
+            });
             each(due.keySet(), target -> changes.send(context, target, command(target)))
                     .forEach((target, result) -> {
                         if (result instanceof NotStarted) {
@@ -216,6 +242,14 @@ final class RebootHosts implements Step {
         }
 
         private void answered(Target target, CommandResult result) {
+            if (BlockerProbe.hasStopped(result)) {
+                // the record comes first: a request that counts as sent would be started again by its next poll
+                keep(target, rebootOf(target).withdrawn());
+                boots.withdrawRequest(context.runId(), target.node());
+                context.runner().forget(target, command(target).id());
+                busy.put(target, BlockerWait.JUST_BEGUN);
+                return;
+            }
             if (Reboot.isRefusal(result)) {
                 problems.add(target, REBOOT_NOT_REQUESTED, "the reboot was refused, " + Reading.endingText(result));
                 return;

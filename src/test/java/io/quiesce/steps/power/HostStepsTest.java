@@ -16,24 +16,30 @@ import io.quiesce.lease.MachinesInMemory;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.steps.hosts.ApprovedRun;
+import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.hosts.EngineHost;
+import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostStepsTest {
 
     private static final String SHUTDOWN = ".*shutdown -h now.*";
+
+    private static final String BLOCKERS = ".*'end of blockers'\n";
 
     private final ApprovedRun run = new ApprovedRun();
     private final NodeMachines machines = MachinesInMemory.at(Clock.systemUTC());
@@ -55,6 +61,17 @@ class HostStepsTest {
         }
     }
 
+    @BeforeEach
+    void nothingBlocks() {
+        run.hosts.when(BLOCKERS).prints("end of blockers\n");
+    }
+
+    private List<String> shutdowns(String node) {
+        return run.hosts.lines(node).stream()
+                .filter(line -> line.contains("shutdown -h now"))
+                .toList();
+    }
+
     private ShutDownHosts shutDown(StackSupport... stacks) {
         return new ShutDownHosts(
                 run.plans,
@@ -67,7 +84,9 @@ class HostStepsTest {
                         run.presenceProbe,
                         run.kept.transcript(),
                         run.decisions,
-                        new EngineHost(folder.resolve("machine-id"))));
+                        new EngineHost(folder.resolve("machine-id")),
+                        new BlockerWait(new DrainSettings(
+                                Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1)))));
     }
 
     private Outcome waitUntilOff() {
@@ -87,15 +106,15 @@ class HostStepsTest {
         Failure failure = run.fails(shutDown()).failure();
 
         assertThat(failure.objects()).containsExactly("p2");
-        assertThat(run.hosts.lines("p1")).singleElement().asString().contains("shutdown -h now");
-        assertThat(run.hosts.lines("p2")).isEmpty();
+        assertThat(shutdowns("p1")).hasSize(1);
+        assertThat(shutdowns("p2")).isEmpty();
 
         run.skip(failure);
         run.hosts.when("p1", "true").isNotStarted(Reason.REFUSED);
 
         assertThat(waitUntilOff()).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
         assertThat(run.records.off(ID)).containsExactly("p1");
-        assertThat(run.hosts.lines("p2")).isEmpty();
+        assertThat(shutdowns("p2")).isEmpty();
     }
 
     /** Only some surveys check whether Quiesce runs on a node. */
@@ -108,8 +127,8 @@ class HostStepsTest {
         assertThatFailure(run.fails(shutDown()).failure())
                 .hasReason(SHUTDOWN_NOT_REQUESTED)
                 .isOn("p2");
-        assertThat(run.hosts.lines("p1")).hasSize(1);
-        assertThat(run.hosts.lines("p2")).isEmpty();
+        assertThat(shutdowns("p1")).hasSize(1);
+        assertThat(shutdowns("p2")).isEmpty();
     }
 
     /** The phase comes back to the step after a skip. */

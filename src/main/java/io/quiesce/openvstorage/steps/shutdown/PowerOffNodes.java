@@ -94,8 +94,6 @@ final class PowerOffNodes implements Step {
 
     private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {
         controllers.beforeChange(context.runId(), machineIds.keySet(), context.runner());
-        Optional<Failure> refused = request.send(context, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
-
-        return refused.map(Outcome::disturbed).orElseGet(Outcome::done);
+        return request.send(context, name(), machineIds, PowerOffSentences.THESE_STAY_ON);
     }
 }
