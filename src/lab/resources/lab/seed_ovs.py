@@ -8,7 +8,7 @@ import graph
 import node_state
 from node_state import has_store, write_json
 from seed_files import fresh_root, write
-from volumes import MIB, fresh
+from volumes import MIB, fresh, storage_address
 
 KERNEL = ("3.13.0-71-generic", "#114-Ubuntu SMP Tue Dec 1 02:34:22 UTC 2015")
 GIB = 1024 * MIB
@@ -90,6 +90,8 @@ def make_tree(node_dir, node, definition):
     write(root + "/.faulted/openvstorage_id", "Zz9" + node["machineId"][3:] + "\n")
     for name in ("tcp", "tcp6"):
         write(root + "/proc/net/" + name, "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n")
+    write(root + "/proc/net/fib_trie", "Local:\n  +-- 0.0.0.0/0 3 0 5\n" + "".join(
+        "     |-- %s\n        /32 host LOCAL\n" % address for address in ("127.0.0.1", storage_address(node["name"]))))
     write_release_files(root, node, definition)
     if node["role"] == "backend":
         for asd in node.get("asds", []):

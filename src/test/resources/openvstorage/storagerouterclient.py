@@ -74,11 +74,15 @@ class LocalStorageRouterClient(object):
 
     def get_volume_id(self, path):
         assert type(path) is str
+        if 'down' in self.volumes:
+            raise ClusterNotReachableException('')
         return next((str(n) for n, v in self.volumes.items() if v.get('path') == path), None)
 
     def info_volume(self, name):
         v = self.volume(name, 'info')
+        servers = [Fields(address=lambda ip=ip: ip) for ip in v.get('mds', [])]
         return Fields(
+            metadata_backend_config=Fields(node_configs=lambda: servers) if servers else Fields(),
             vrouter_id=v['owner'], object_type=v.get('type', 'BASE'), halted=v.get('halted', False),
             failover_mode='OK_SYNC', volume_size=1024)
 

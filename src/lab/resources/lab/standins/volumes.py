@@ -158,6 +158,8 @@ class Volumes:
         """Returns the state of the DTL, the second copy of data that is not in the backend yet (field notes 2.1 and 5.1)."""
         volume = self.volumes[name]
         target = volume.get("dtl")
+        if node_state.fault("log-removed", volume["owner"]) is not None:
+            return "OK_STANDALONE"
         if target is None:
             return volume["failoverMode"]
         now = services.look()
@@ -167,6 +169,15 @@ class Volumes:
             now.entries(target)["ovs-dtl_" + volume["vpool"]].get("startedAt", 0),
             now.entries(volume["owner"])["ovs-volumedriver_" + volume["vpool"]].get("startedAt", 0))
         return "CATCHUP" if self.now < since + node_state.imposed(CATCHUP_SECONDS) else volume["failoverMode"]
+
+    def metadata_servers(self, name: str) -> "list[str]":
+        """Returns the nodes with a metadata server of the volume, the master first. The framework keeps it on the owner."""
+        volume = self.volumes[name]
+        for node in node_state.nodes():
+            moved = node_state.fault("metadata-master", node)
+            if moved is not None and node != volume["owner"] and moved.get("volume") in (None, "", *_names(name, volume)):
+                return [node, volume["owner"]]
+        return [node for node in (volume["owner"], volume.get("dtl")) if node]
 
     def make(self, vpool, devicename, size):
         """A file that ends in .raw is a volume, owned by the node that made it (field notes 5.4)."""
@@ -246,6 +257,11 @@ def new_uuid():
     """Returns a random UUID. Importing the module uuid would cost more than most calls of a stand-in."""
     digits = os.urandom(15).hex()
     return "%s-%s-4%s-a%s-%s" % (digits[:8], digits[8:12], digits[12:15], digits[15:18], digits[18:])
+
+
+def storage_address(node: str) -> str:
+    """The node's address in the storage network, which the inventory does not know. Nothing connects to it."""
+    return "192.0.2.%d" % (1 + list(node_state.nodes()).index(node))
 
 
 def fresh(identity, vpool, devicename, owner, size):

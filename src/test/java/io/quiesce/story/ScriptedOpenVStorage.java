@@ -48,6 +48,11 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Map<String, String> homesOfGuests =
             new HashMap<>(Map.of("db01", "ovs-m1", "web01", "ovs-e1", "build01", "ovs-m3"));
 
+    /** The node whose volume each guest uses. */
+    private final Map<String, String> volumesOfGuests = new HashMap<>(homesOfGuests);
+
+    private final Map<String, String> metadataMasters = new HashMap<>();
+    private final Set<String> withoutLog = new HashSet<>();
     private final Set<String> holdersOfDisks = new HashSet<>();
 
     /** The name of Quiesce's snapshot on the volume of each node. */
@@ -87,6 +92,25 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         volumeOwners.remove(node);
         if (hasVolume) {
             volumeOwners.add(node);
+        }
+    }
+
+    /** Puts the guest's disk on the volume of this node. */
+    public synchronized void useVolumeOf(String guest, String owner) {
+        volumesOfGuests.put(guest, owner);
+    }
+
+    /** Moves the master metadata server of the owner's volume. The owner keeps a slave. */
+    public synchronized void setMetadataMaster(String owner, String master) {
+        metadataMasters.put(owner, master);
+    }
+
+    /** The framework removes the transaction log of the node's volume, or restores it. */
+    public synchronized void setHasLog(String owner, boolean hasLog) {
+        if (hasLog) {
+            withoutLog.remove(owner);
+        } else {
+            withoutLog.add(owner);
         }
     }
 
@@ -271,8 +295,28 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 lines.add(Json.write(volume));
             }
         }
+        if (phase.equals("list")) {
+            lines.add(Json.write(Map.of("addresses", List.of(address(node)))));
+            homesOfGuests.forEach((guest, home) -> {
+                if (home.equals(node)) {
+                    lines.add(Json.write(Map.of(
+                            "vpool",
+                            "vpool1",
+                            "disk",
+                            guest + ".raw",
+                            "machine",
+                            guest,
+                            "id",
+                            volumesOfGuests.get(guest))));
+                }
+            });
+        }
         lines.add(Json.write(Map.of("end", lines.size())));
         return prints(lines.toArray(String[]::new));
+    }
+
+    private String address(String node) {
+        return "192.0.2." + (1 + nodes().indexOf(node));
     }
 
     private CommandResult restartVolumes() {
@@ -292,10 +336,25 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         List<String> ours = Stream.ofNullable(snapshots.get(node)).toList();
         boolean halted = has(node, Fault.HALTED_VOLUME);
         boolean busy = has(node, Fault.FOREIGN_SNAPSHOT) || (!ours.isEmpty() && has(node, Fault.FROZEN_FLUSH));
-        String log = has(node, Fault.LOG_CATCHES_UP) ? "CATCHUP" : "OK_SYNC";
+        String log =
+                has(node, Fault.LOG_CATCHES_UP) ? "CATCHUP" : withoutLog.contains(node) ? "OK_STANDALONE" : "OK_SYNC";
+        List<String> mds = Stream.of(metadataMasters.getOrDefault(node, node), node)
+                .distinct()
+                .map(this::address)
+                .toList();
         return switch (phase) {
             case "list" ->
-                Map.of("state", halted ? "halted" : "present", "dtl", log, "size", 1 << 30, "snapshots", ours);
+                Map.of(
+                        "state",
+                        halted ? "halted" : "present",
+                        "dtl",
+                        log,
+                        "mds",
+                        mds,
+                        "size",
+                        1 << 30,
+                        "snapshots",
+                        ours);
             case "leftovers" -> Map.of("state", busy ? "pending" : "present", "snapshots", ours);
             case "end" -> deleteSnapshot(node);
             default ->

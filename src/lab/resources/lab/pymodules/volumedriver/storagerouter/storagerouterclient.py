@@ -62,6 +62,23 @@ class ObjectType(str):
     """BASE, TEMPLATE or FILE."""
 
 
+class MDSNodeConfig:
+    def __init__(self, address: str) -> None:
+        self._address = address
+
+    def address(self) -> str:
+        return self._address
+
+
+class MDSMetaDataBackendConfig:
+    def __init__(self, nodes: "list[str]") -> None:
+        self._nodes = nodes
+
+    def node_configs(self) -> "list[MDSNodeConfig]":
+        """The master comes first."""
+        return [MDSNodeConfig(_volumes.storage_address(node)) for node in self._nodes]
+
+
 class _Fields:
     def __init__(self, tag, fields):
         self._tag = tag
@@ -182,7 +199,7 @@ class LocalStorageRouterClient:
                 "sco_multiplier": 1024, "failover_mode": "" if halted else looked.failover_mode(volume), "failover_ip": "127.0.0.1", "failover_port": 26205,
                 "halted": halted, "footprint": known["storedBytes"] + known["pendingBytes"], "stored": known["storedBytes"],
                 "object_type": ObjectType(known["type"]), "parent_volume_id": "", "vrouter_id": known["vpool"] + _node.definition(known["owner"])["machineId"],
-                "metadata_backend_config": "MDSMetaDataBackendConfig", "owner_tag": 1, "cluster_cache_handle": 1, "cluster_cache_limit": None,
+                "metadata_backend_config": MDSMetaDataBackendConfig(looked.metadata_servers(volume)), "owner_tag": 1, "cluster_cache_handle": 1, "cluster_cache_limit": None,
             })
 
         return self._at_owner("volumeInfo", volume, look)

@@ -1,21 +1,15 @@
 package io.quiesce.openvstorage.shutdown;
 
-import static io.quiesce.plan.Finding.blocks;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.arakoon.QuorumVerdict;
-import io.quiesce.openvstorage.node.MountStatus;
-import io.quiesce.openvstorage.node.NodeReadings;
-import io.quiesce.openvstorage.node.OpenVStorage;
-import io.quiesce.openvstorage.rabbitmq.RabbitState;
 import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.plan.Finding;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Derives from a survey the findings for rebooting one node: those for stopping it, and a few more. Pure. */
@@ -25,9 +19,8 @@ public record RebootFindings(Survey survey, Target node) {
     public List<Finding> all(RebootPlan plan, QuorumVerdict quorum) {
         List<Finding> findings = new ArrayList<>(ServerFindings.of(survey, node, true, quorum));
         findings.removeIf(finding -> ServerCode.BACKEND_NODE.id().equals(finding.code()));
-        findings.addAll(obstacles());
         findings.addAll(faultsOfOthers());
-        if (holdsDisks()) {
+        if (survey.holdsDisks(node)) {
             findings.add(needsConsent(node.node(), RebootCode.HOLDS_DISKS));
         }
         if (!plan.leftOff().isEmpty()) {
@@ -46,49 +39,8 @@ public record RebootFindings(Survey survey, Target node) {
                 .toList();
     }
 
-    /** Returns why the other nodes need this one, apart from Arakoon's quorum. */
-    public List<Finding> obstacles() {
-        List<Finding> findings = new ArrayList<>(ServerFindings.ofTransactionLogs(survey, node));
-        if (survey.rabbit().containsKey(node) && !hasAnotherBroker()) {
-            findings.add(blocks(node.node(), RebootCode.LAST_BROKER));
-        }
-        if (holdsDisks() && !silentBackends().isEmpty()) {
-            findings.add(blocks(node.node(), RebootCode.BACKEND_MISSING, silentBackends()));
-        } else if (holdsDisks() && !hasOtherDisks()) {
-            findings.add(blocks(node.node(), RebootCode.LAST_BACKEND));
-        }
-        return findings;
-    }
-
-    private boolean hasAnotherBroker() {
-        return NodeReadings.answers(survey.rabbit()).entrySet().stream()
-                .anyMatch(
-                        broker -> !broker.getKey().equals(node) && broker.getValue() instanceof RabbitState.Answering);
-    }
-
-    /** A master or an extra node may hold disks too. */
-    private boolean holdsDisks() {
-        return survey.withRole(OpenVStorage.BACKEND).contains(node)
-                || !survey.disks().getOrDefault(node, Map.of()).isEmpty();
-    }
-
-    private boolean hasOtherDisks() {
-        return survey.disks().entrySet().stream()
-                .anyMatch(other ->
-                        !other.getKey().equals(node) && other.getValue().containsValue(MountStatus.MOUNTED));
-    }
-
-    private List<String> silentBackends() {
-        return survey.cluster().nodes(OpenVStorage.BACKEND).stream()
-                .map(backend -> new Target(node.cluster(), backend.name()))
-                .filter(backend ->
-                        !backend.equals(node) && survey.factsOf(backend).isEmpty())
-                .map(Target::node)
-                .toList();
-    }
-
     /** One finding for each fault, so that a series goes on when one has passed, and asks when one is new. */
-    private List<Finding> faultsOfOthers() {
+    public List<Finding> faultsOfOthers() {
         Set<String> keys = survey.problemKeys();
         List<Finding> findings = new ArrayList<>();
         for (Target other : survey.facts().keySet()) {

@@ -50,6 +50,39 @@ public enum ServerCode implements FindingCode {
                     + " {volumes}. Bring {owners&} back first.",
             "volumes",
             "owners"),
+    GUEST_USES_VOLUMES(
+            "The virtual machine {guest} on {node} uses {disks|a volume|volumes} of {server}: {disks}. Stop it first, or move {disks|the volume|the volumes} to {node}.",
+            "guest",
+            "node",
+            "server",
+            "disks"),
+    GUEST_MAY_USE_VOLUMES(
+            "The virtual machine {guest} on {node} may use a volume of {server}, since the volumedriver did not identify {disks}. Make sure that it does not.",
+            "guest",
+            "node",
+            "server",
+            "disks"),
+    NODE_USES_STORAGE(
+            "A client on {node} uses the storage of {server} over the network: {uses}. Stop it first, or move the volumes to another node.",
+            "node",
+            "server",
+            "uses"),
+    OUTSIDE_CLIENT_USES_VOLUME(
+            "The machine {address} uses {volume} of {server} through another node. Stop what runs there first, or its disk goes away.",
+            "address",
+            "volume",
+            "server"),
+    METADATA_FAILS_OVER(
+            "{volume} on {owner} has its master metadata server on {server}. The volume stalls until a slave has taken over.",
+            "volume",
+            "owner",
+            "server"),
+    METADATA_WITHOUT_SLAVE(
+            "{volume} on {owner} has its master metadata server on {server}, and no slave on a running volumedriver. The volume fails when {server} stops.",
+            "volume",
+            "owner",
+            "server"),
+    ONE_AT_A_TIME("Open vStorage nodes are taken out of service one at a time, but this step names {nodes&}.", "nodes"),
     VOLUMES_STOP(
             "{count|1 volume runs on this server and stops|# volumes run on this server and stop} with it. Nobody"
                     + " can use {count|it|them} until the server is back.",

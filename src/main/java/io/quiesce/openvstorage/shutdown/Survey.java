@@ -3,6 +3,7 @@ package io.quiesce.openvstorage.shutdown;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
+import io.quiesce.inventory.Address;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Role;
 import io.quiesce.openvstorage.health.ClusterAnswers;
@@ -25,6 +26,7 @@ import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.openvstorage.volumes.EdgeClient;
 import io.quiesce.openvstorage.volumes.Flush;
+import io.quiesce.openvstorage.volumes.VolumeDependencies;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import java.util.LinkedHashMap;
@@ -111,12 +113,46 @@ public record Survey(
         return volumesOn(target).map(VolumeReport::clients).orElse(List.of());
     }
 
+    Reading<Set<String>> nfsClients(Target target) {
+        return machinesOn(target).map(MachineListing::nfsClients).orElse(new Read<>(Set.of()));
+    }
+
+    VolumeDependencies dependenciesOn(Target target) {
+        return volumesOn(target).map(VolumeReport::dependencies).orElse(VolumeDependencies.NONE);
+    }
+
+    /**
+     * Returns the node that has this address, by its own word or by the inventory; empty for any other machine.
+     *
+     * @param seenFrom the node that reported the address, and that a loopback address means
+     */
+    Optional<Target> nodeAt(String address, Target seenFrom) {
+        if (address.startsWith("127.")
+                || Address.same(address, "::1")
+                || dependenciesOn(seenFrom).addresses().contains(address)) {
+            return Optional.of(seenFrom);
+        }
+        return cluster.nodes().stream()
+                .filter(node -> Address.same(node.address(), address)
+                        || dependenciesOn(new Target(cluster.name(), node.name()))
+                                .addresses()
+                                .contains(address))
+                .map(node -> new Target(cluster.name(), node.name()))
+                .findFirst();
+    }
+
     /** Returns the nodes that report this role themselves, in the order of the inventory. */
     public List<Target> withRole(Role role) {
         return facts().entrySet().stream()
                 .filter(node -> node.getValue().hasRole(role))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** A master or an extra node may hold disks of the backend too. */
+    boolean holdsDisks(Target target) {
+        return withRole(OpenVStorage.BACKEND).contains(target)
+                || !disks.getOrDefault(target, Map.of()).isEmpty();
     }
 
     /** Returns only the volumes that this node reports as its own. */

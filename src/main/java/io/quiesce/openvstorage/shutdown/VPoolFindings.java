@@ -3,13 +3,9 @@ package io.quiesce.openvstorage.shutdown;
 import static io.quiesce.plan.Finding.informs;
 import static io.quiesce.plan.Finding.needsConsent;
 
-import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
-import io.quiesce.command.Reading.Read;
 import io.quiesce.command.Target;
-import io.quiesce.inventory.Address;
 import io.quiesce.openvstorage.node.NodeReadings;
-import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.volumes.EdgeClient;
 import io.quiesce.openvstorage.volumes.PoolFault;
 import io.quiesce.openvstorage.volumes.Volume;
@@ -118,7 +114,7 @@ final class VPoolFindings {
         for (String vpool : survey.volumesOn(target).map(VolumeReport::tooOld).orElse(Set.of())) {
             findings.add(informs(vpool, VPoolCode.TOO_OLD_TO_LIST_CLIENTS));
         }
-        if (nfsClients(target) instanceof NotRead<Set<String>> failed) {
+        if (survey.nfsClients(target) instanceof NotRead<Set<String>> failed) {
             findings.add(needsConsent(target.node(), VPoolCode.NFS_UNREAD, failed.why())
                     .ofKind("NFS"));
         }
@@ -131,10 +127,11 @@ final class VPoolFindings {
             Set<String> uses = usesByAddress.computeIfAbsent(client.address(), any -> new TreeSet<>());
             uses.add(client.vpool() + "/" + client.volume());
         }
-        for (String address : nfsClients(target).asOptional().orElse(Set.of())) {
+        for (String address : survey.nfsClients(target).asOptional().orElse(Set.of())) {
             usesByAddress.computeIfAbsent(address, any -> new TreeSet<>()).add("NFS");
         }
-        usesByAddress.keySet().removeIf(this::isOfCluster);
+        usesByAddress.keySet().removeIf(address -> survey.nodeAt(address, target)
+                .isPresent());
         if (!usesByAddress.isEmpty()) {
             List<String> clients = usesByAddress.entrySet().stream()
                     .map(use -> use.getKey() + " (" + String.join(", ", use.getValue()) + ")")
@@ -142,15 +139,5 @@ final class VPoolFindings {
             findings.add(needsConsent(target.node(), VPoolCode.OUTSIDE_CLIENTS, clients)
                     .ofKind("clients " + usesByAddress.keySet()));
         }
-    }
-
-    private Reading<Set<String>> nfsClients(Target target) {
-        return survey.machinesOn(target).map(MachineListing::nfsClients).orElse(new Read<>(Set.of()));
-    }
-
-    private boolean isOfCluster(String address) {
-        return address.startsWith("127.")
-                || Address.same(address, "::1")
-                || survey.cluster().nodes().stream().anyMatch(node -> Address.same(node.address(), address));
     }
 }

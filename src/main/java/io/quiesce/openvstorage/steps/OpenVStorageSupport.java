@@ -8,6 +8,7 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
 import io.quiesce.openvstorage.steps.health.CheckEnvironment;
+import io.quiesce.openvstorage.steps.shutdown.LiveObstacles;
 import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate;
 import io.quiesce.openvstorage.steps.shutdown.RebootGate;
@@ -15,6 +16,7 @@ import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.Finding;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackRemains;
@@ -63,18 +65,21 @@ public final class OpenVStorageSupport implements StackSupport {
     private final ObjectProvider<OutstandingOfShutdown> owed;
     private final ObjectProvider<PowerOffGate> gate;
     private final ObjectProvider<RebootGate> rebootGate;
+    private final ObjectProvider<LiveObstacles> obstacles;
 
     OpenVStorageSupport(
             ObjectProvider<ShutdownRecords> records,
             ObjectProvider<LeftOnVolumes> leftOnVolumes,
             ObjectProvider<OutstandingOfShutdown> owed,
             ObjectProvider<PowerOffGate> gate,
-            ObjectProvider<RebootGate> rebootGate) {
+            ObjectProvider<RebootGate> rebootGate,
+            ObjectProvider<LiveObstacles> obstacles) {
         this.records = records;
         this.leftOnVolumes = leftOnVolumes;
         this.owed = owed;
         this.gate = gate;
         this.rebootGate = rebootGate;
+        this.obstacles = obstacles;
     }
 
     @Override
@@ -90,6 +95,11 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public Set<String> stopped(String runId) {
         return new HashSet<>(records.getObject().of(runId).stoppedNodes());
+    }
+
+    @Override
+    public List<Finding> obstacles(StepContext context, Collection<Target> going) {
+        return obstacles.getObject().of(context, going);
     }
 
     @Override

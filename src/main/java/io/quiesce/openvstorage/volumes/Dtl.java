@@ -2,6 +2,7 @@ package io.quiesce.openvstorage.volumes;
 
 import io.quiesce.command.Target;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -18,7 +19,9 @@ import java.util.TreeSet;
  */
 public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notListed) {
 
-    private static final Set<String> SAFE = Set.of("OK_SYNC", "OK_STANDALONE");
+    private static final String IN_SYNC = "OK_SYNC";
+    private static final String NO_LOG = "OK_STANDALONE";
+    private static final Set<String> SAFE = Set.of(IN_SYNC, NO_LOG);
 
     public Dtl {
         behind = List.copyOf(behind);
@@ -66,6 +69,26 @@ public record Dtl(List<Volume> behind, List<Volume> silent, List<String> notList
                 .filter(volume -> isUnsafe(volume) && !known.contains(volume.key()))
                 .forEach(volume -> names.add(volume.key()));
         return names;
+    }
+
+    /** Returns the keys of the volumes that have a log, whether it is in sync or lags. */
+    public static List<String> withLog(VolumeSample listing) {
+        return listing.volumes().stream()
+                .filter(volume -> volume.dtl().equals(IN_SYNC) || volume.hasLaggingDtl())
+                .map(Volume::key)
+                .toList();
+    }
+
+    /**
+     * Returns the keys of the volumes that had a log and have none now. The framework removes a log for which it finds no
+     * other node, and its checkup restores the log only hours later (ovs/lib/vdisk.py, dtl_checkup).
+     */
+    public static List<String> lost(VolumeSample listing, Collection<String> hadLog) {
+        Set<String> keys = Set.copyOf(hadLog);
+        return listing.volumes().stream()
+                .filter(volume -> volume.dtl().equals(NO_LOG) && keys.contains(volume.key()))
+                .map(Volume::key)
+                .toList();
     }
 
     private static boolean isUnsafe(Volume volume) {

@@ -18,7 +18,8 @@ public record VolumeReport(
         List<PoolFault> faults,
         List<EdgeClient> clients,
         Set<String> tooOld,
-        Map<String, String> disks) {
+        Map<String, String> disks,
+        VolumeDependencies dependencies) {
     public VolumeReport {
         listed = Set.copyOf(listed);
         volumes = List.copyOf(volumes);
@@ -29,6 +30,6 @@ public record VolumeReport(
     }
 
     public VolumeReport(Set<String> listed, List<Volume> volumes, List<PoolFault> faults) {
-        this(listed, volumes, faults, List.of(), Set.of(), Map.of());
+        this(listed, volumes, faults, List.of(), Set.of(), Map.of(), VolumeDependencies.NONE);
     }
 }

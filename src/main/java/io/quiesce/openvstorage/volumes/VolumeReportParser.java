@@ -23,6 +23,9 @@ final class VolumeReportParser {
     private final List<EdgeClient> clients = new ArrayList<>();
     private final Set<String> tooOldToListClients = new TreeSet<>();
     private final Map<String, String> disks = new HashMap<>();
+    private final List<VolumeDependencies.GuestDisk> guestDisks = new ArrayList<>();
+    private final Map<String, List<String>> metadataServers = new HashMap<>();
+    private final Set<String> addresses = new TreeSet<>();
 
     /** Call this once per instance. */
     VolumeReport parse(List<String> lines) {
@@ -41,23 +44,42 @@ final class VolumeReportParser {
         if (!ended) {
             throw new Unreadable(WHAT, lines.isEmpty() ? "" : lines.get(lines.size() - 1), "'end' with the line count");
         }
-        return new VolumeReport(listed, volumes, faults, clients, tooOldToListClients, disks);
+        return new VolumeReport(
+                listed,
+                volumes,
+                faults,
+                clients,
+                tooOldToListClients,
+                disks,
+                new VolumeDependencies(guestDisks, metadataServers, addresses));
     }
 
     private void add(JsonNode json, String line) {
         String vpool = json.path("vpool").asText();
         if (json.hasNonNull("disk")) {
-            String machine =
-                    json.hasNonNull("machine") ? " of " + json.path("machine").asText() : "";
-            String name = json.path("disk").asText() + machine;
-            disks.put(vpool + "/" + json.path("id").asText(), name);
+            addDisk(vpool, json);
         } else if (json.hasNonNull("volume")) {
-            volumes.add(volume(json, line));
+            Volume volume = volume(json, line);
+            volumes.add(volume);
+            if (!json.path("mds").isEmpty()) {
+                metadataServers.put(volume.key(), texts(json.path("mds")));
+            }
+        } else if (json.hasNonNull("addresses")) {
+            addresses.addAll(texts(json.path("addresses")));
         } else if (json.hasNonNull("pool")) {
             addPool(vpool, json);
         } else {
             throw unreadable(line);
         }
+    }
+
+    private void addDisk(String vpool, JsonNode json) {
+        String file = json.path("disk").asText();
+        Optional<String> volume = text(json, "id").map(id -> vpool + "/" + id);
+        Optional<String> guest = text(json, "machine");
+        volume.ifPresent(
+                key -> disks.put(key, file + guest.map(name -> " of " + name).orElse("")));
+        guest.ifPresent(name -> guestDisks.add(new VolumeDependencies.GuestDisk(name, file, volume)));
     }
 
     private void addPool(String vpool, JsonNode json) {
@@ -80,18 +102,26 @@ final class VolumeReportParser {
         if (!json.hasNonNull("vpool") || !json.hasNonNull("state")) {
             throw unreadable(line);
         }
-        List<String> snapshots = new ArrayList<>();
-        json.path("snapshots").forEach(name -> snapshots.add(name.asText()));
         return new Volume(
                 json.path("vpool").asText(),
                 json.path("volume").asText(),
-                json.hasNonNull("owner") ? Optional.of(json.path("owner").asText()) : Optional.empty(),
+                text(json, "owner"),
                 VolumeState.of(json.path("state").asText()),
                 json.path("dtl").asText(""),
                 number(json.path("size")),
                 number(json.path("bytes")),
-                snapshots,
+                texts(json.path("snapshots")),
                 error(json));
+    }
+
+    private static Optional<String> text(JsonNode json, String field) {
+        return json.hasNonNull(field) ? Optional.of(json.path(field).asText()) : Optional.empty();
+    }
+
+    private static List<String> texts(JsonNode array) {
+        List<String> texts = new ArrayList<>();
+        array.forEach(item -> texts.add(item.asText()));
+        return texts;
     }
 
     private static OptionalLong number(JsonNode json) {

@@ -56,18 +56,18 @@ public final class Volumes {
     private static final Pattern BEGINNING_OF_NAME = Pattern.compile("quiesce-[A-Za-z0-9._-]{0,99}");
     static final String SCRIPT = resource("volumes.py");
 
-    /** Where libvirt keeps the definitions of virtual machines. */
-    private static final String DOMAINS = "/etc/libvirt/qemu";
+    /** Where libvirt describes virtual machines. Only the second folder has transient ones, and hot-plugged disks. */
+    private static final List<String> DOMAINS = List.of("/etc/libvirt/qemu", "/var/run/libvirt/qemu");
 
     private final CommandRunner runner;
     private final Duration patience;
-    private final String domains;
+    private final List<String> domains;
 
     public Volumes(CommandRunner runner) {
         this(runner, PATIENCE, DOMAINS);
     }
 
-    Volumes(CommandRunner runner, Duration patience, String domains) {
+    Volumes(CommandRunner runner, Duration patience, List<String> domains) {
         this.runner = runner;
         this.patience = patience;
         this.domains = domains;

@@ -122,10 +122,17 @@ def end(client, volume):
     return {'state': 'left' if snapshot in client.list_snapshots(volume) else 'cleaned'}
 
 
+def metadata_servers(info):
+    """The addresses of a volume's metadata servers, the master first. Other kinds of metadata backend have none."""
+    config = getattr(info, 'metadata_backend_config', None)
+    return [str(server.address()) for server in config.node_configs()] if hasattr(config, 'node_configs') else []
+
+
 def show(client, volume, info):
     answer = {
         'state': 'halted' if info.halted else 'present',
         'dtl': str(info.failover_mode),
+        'mds': metadata_servers(info),
         'size': int(info.volume_size),
         'snapshots': []}
     try:
@@ -209,23 +216,44 @@ def connected(client, me):
     return sorted(set((str(one.ip), str(one.object_id or '')) for one in client.list_client_connections(me)))
 
 
-def disks(mount):
-    """The files of a vPool that virtual machines of this node use, each with its machine. They only give volumes a name."""
-    found, folder = {}, str(request['domains'])
+def addresses():
+    """The IPv4 addresses of this node. Clients and metadata servers may use others than the inventory."""
     try:
-        names = sorted(os.listdir(folder))
-    except Exception:
-        return found
-    for name in names:
+        with open('/proc/net/fib_trie') as file:
+            rows = [row.split() for row in file]
+    except EnvironmentError:
+        return []
+    return sorted(set(rows[at - 1][-1] for at, row in enumerate(rows) if row == ['/32', 'host', 'LOCAL']))
+
+
+def domains():
+    """Yields libvirt's virtual machines, as they are defined and as they run."""
+    for folder in map(str, request['domains']):
         try:
-            with open(os.path.join(folder, name), 'rb') as file:
-                domain = ElementTree.fromstring(file.read())
+            names = sorted(os.listdir(folder))
         except Exception:
-            continue  # a folder, or no definition
-        for source in domain.findall('devices/disk/source'):
-            path = source.get('file', '')
+            continue
+        for name in names:
+            try:
+                with open(os.path.join(folder, name), 'rb') as file:
+                    root = ElementTree.fromstring(file.read())
+            except Exception:
+                continue  # a folder, or no definition
+            for domain in root.findall('domain') or [root]:
+                yield domain
+
+
+def disks(mount):
+    """The paths in a vPool that virtual machines of this node use, each with its machines."""
+    found = {}
+    for domain in domains():
+        for source in domain.findall('devices/disk//source'):
+            path = os.path.normpath(source.get('file', ''))
+            if source.get('protocol') == 'openvstorage':
+                # the Edge protocol names a volume without its vPool
+                path = '%s/%s.raw' % (mount, source.get('name', '').lstrip('/'))
             if path.startswith(mount + '/'):
-                found[path[len(mount):]] = domain.findtext('name')
+                found.setdefault(path[len(mount):], set()).add(domain.findtext('name'))
     return found
 
 
@@ -331,7 +359,7 @@ def asked(pool, left):
             if answer is None:
                 answer, most, patience = caller.silence(), CALLERS, PATIENCE / 2.0
                 if isinstance(caller.volume, dict):
-                    left[:] = [each for each in left if not isinstance(each, dict)]  # names are not worth the time
+                    left[:] = [each for each in left if not isinstance(each, dict)]  # the others would hang as well
             else:
                 idle.append(caller)
             yield caller.volume, answer
@@ -359,14 +387,18 @@ for pool in request['pools']:
     for volume in others:
         say(vpool=vpool, volume=volume, state='not-local')
 
+if phase == 'list':
+    say(addresses=addresses())
+
 # last of all, in the time that the volumes have left
 for pool in request['pools'] if phase == 'list' else []:
-    named = disks(pool['mount']) if pool['mount'] else {}
-    for disk, answer in asked(pool, [{'path': path} for path in sorted(named)]):
-        if answer.get('id'):
-            path = disk['path']
-            say(vpool=pool['vpool'], disk=path.lstrip('/'), machine=named[path], id=answer['id'])
-            unnamed[pool['vpool']].discard(answer['id'])
+    named = disks(pool['mount'].rstrip('/')) if pool['mount'] else {}
+    ids = dict((disk['path'], answer.get('id')) for disk, answer in asked(pool, [{'path': path} for path in sorted(named)]))
+    for path in sorted(named):
+        # an empty id: the file is no volume; none: the volumedriver did not say
+        for machine in sorted(named[path]) if ids.get(path) != '' else []:
+            say(vpool=pool['vpool'], disk=path.lstrip('/'), machine=machine, id=ids.get(path))
+        unnamed[pool['vpool']].discard(ids.get(path))
     # a volume of this node that none of its machines uses is known by its file alone
     wanted = unnamed[pool['vpool']]
     left = [{'mount': pool['mount']}] if wanted and pool['mount'] else []

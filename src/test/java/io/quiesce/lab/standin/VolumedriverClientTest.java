@@ -48,6 +48,20 @@ class VolumedriverClientTest {
     }
 
     @Test
+    void showsARemovedLogAndAMasterMetadataServerOnAnotherNode() {
+        String look =
+                "i = c.info_volume(v('db01-data'))\nprint(i.failover_mode, i.metadata_backend_config.node_configs()[0].address())";
+        assertThat(outputOf("ovs-m1", look)).isEqualTo("OK_SYNC 192.0.2.1\n");
+
+        lab.faults("ovs-m1", "{\"log-removed\": {}}");
+        lab.faults("ovs-m2", "{\"metadata-master\": {\"volume\": \"db01-data\"}}");
+
+        assertThat(outputOf("ovs-m1", look)).isEqualTo("OK_STANDALONE 192.0.2.2\n");
+        assertThat(outputOf("ovs-m2", "print(open('/proc/net/fib_trie').read())"))
+                .contains("192.0.2.2");
+    }
+
+    @Test
     void waitsForAnOwnerThatHangs() {
         lab.faults("ovs-m1", "{\"hangs\": {}}");
 

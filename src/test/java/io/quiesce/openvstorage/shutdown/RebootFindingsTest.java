@@ -13,6 +13,7 @@ import io.quiesce.openvstorage.node.Fixtures.SurveyBuilder;
 import io.quiesce.openvstorage.node.MountStatus;
 import io.quiesce.openvstorage.vms.DomainState;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,12 @@ class RebootFindingsTest {
         return rules(node).all(new RebootPlan(List.of()), ALLOWED);
     }
 
+    private List<Finding> blocking(String node) {
+        return all(node).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .toList();
+    }
+
     @Test
     void aNodeWithDisksNeedsConsentWhateverItsRole() {
         survey.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
@@ -41,7 +48,7 @@ class RebootFindingsTest {
         assertThat(all("b1"))
                 .contains(needsConsent("b1", RebootCode.HOLDS_DISKS))
                 .doesNotContain(blocks("b1", ServerCode.BACKEND_NODE));
-        assertThat(rules("b1").obstacles()).isEmpty();
+        assertThat(blocking("b1")).isEmpty();
         assertThat(all("m2")).extracting(Finding::code).doesNotContain(RebootCode.HOLDS_DISKS.id());
     }
 
@@ -50,7 +57,7 @@ class RebootFindingsTest {
         survey.disks.put(at("b1"), Map.of("asd1", MountStatus.MOUNTED));
         survey.disks.put(at("b2"), Map.of("asd2", MountStatus.NOT_MOUNTED));
 
-        assertThat(rules("b1").obstacles()).containsExactly(blocks("b1", RebootCode.LAST_BACKEND));
+        assertThat(blocking("b1")).containsExactly(blocks("b1", RebootCode.LAST_BACKEND));
     }
 
     @Test
@@ -58,18 +65,18 @@ class RebootFindingsTest {
         survey.disks.put(at("m1"), Map.of("asd1", MountStatus.MOUNTED));
         survey.readings.put(at("b2"), unreachable());
 
-        assertThat(rules("b1").obstacles()).containsExactly(blocks("b1", RebootCode.BACKEND_MISSING, List.of("b2")));
-        assertThat(rules("e1").obstacles()).isEmpty();
+        assertThat(blocking("b1")).containsExactly(blocks("b1", RebootCode.BACKEND_MISSING, List.of("b2")));
+        assertThat(blocking("e1")).isEmpty();
     }
 
     @Test
     void theLastBrokerThatAnswersIsNeeded() {
         survey.rabbit.put(at("m2"), unreachable());
-        assertThat(rules("m1").obstacles()).isEmpty();
+        assertThat(blocking("m1")).isEmpty();
 
         survey.rabbit.put(at("m3"), unreachable());
-        assertThat(rules("m1").obstacles()).containsExactly(blocks("m1", RebootCode.LAST_BROKER));
-        assertThat(rules("m2").obstacles()).isEmpty();
+        assertThat(blocking("m1")).containsExactly(blocks("m1", RebootCode.LAST_BROKER));
+        assertThat(blocking("m2")).isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.vms.DomainState;
 import io.quiesce.openvstorage.volumes.EdgeClient;
 import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeDependencies;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeState;
 import io.quiesce.plan.Finding;
@@ -145,7 +146,13 @@ class ServerFindingsTest {
     void namesTheVolumesForWhichNobodyAnswersThoughAllNodesDo() {
         List<Volume> volumes = List.of(volume("vp1", "v1", "", VolumeState.UNREACHABLE));
         VolumeReport report = new VolumeReport(
-                Set.of("vp1", "vp2"), volumes, List.of(), List.of(), Set.of(), Map.of("vp1/v1", "root.raw of db01"));
+                Set.of("vp1", "vp2"),
+                volumes,
+                List.of(),
+                List.of(),
+                Set.of(),
+                Map.of("vp1/v1", "root.raw of db01"),
+                VolumeDependencies.NONE);
         survey.volumes.put(at("m1"), read(report));
 
         assertThat(blocking("m1")).containsExactly(blocks("m1", ServerCode.ONLY_COPY, "m1", "root.raw of db01"));
@@ -169,7 +176,8 @@ class ServerFindingsTest {
     void saysThatAnotherNodeMayTakeOverWhatIsUsedOverTheNetwork() {
         List<Volume> volumes = List.of(withLog("v1", "vp1id-m1", "OK_SYNC"), withLog("v2", "vp1id-m1", "OK_SYNC"));
         List<EdgeClient> clients = List.of(new EdgeClient("vp1", "10.0.0.9", "v1"));
-        VolumeReport report = new VolumeReport(Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of());
+        VolumeReport report = new VolumeReport(
+                Set.of("vp1", "vp2"), volumes, List.of(), clients, Set.of(), Map.of(), VolumeDependencies.NONE);
         survey.volumes.put(at("m1"), read(report));
 
         assertThat(findings("m1")).contains(informs("m1", ServerCode.VOLUMES_MAY_MOVE, 2));

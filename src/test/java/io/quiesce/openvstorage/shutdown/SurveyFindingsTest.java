@@ -27,6 +27,7 @@ import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.volumes.EdgeClient;
 import io.quiesce.openvstorage.volumes.Volume;
+import io.quiesce.openvstorage.volumes.VolumeDependencies;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeState;
 import io.quiesce.plan.Finding;
@@ -229,7 +230,8 @@ class SurveyFindingsTest {
         // 127.0.0.1 is a guest on the node itself
         List<EdgeClient> clients =
                 List.of(new EdgeClient("vp1", "10.0.0.7", "a"), new EdgeClient("vp1", "127.0.0.1", "b"));
-        VolumeReport used = new VolumeReport(Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of());
+        VolumeReport used = new VolumeReport(
+                Set.of("vp1"), List.of(), List.of(), clients, Set.of(), Map.of(), VolumeDependencies.NONE);
         survey.volumes.put(at("e1"), read(used));
         survey.machines.put(at("e2"), read(new MachineListing(true, List.of(), read(Set.of("10.0.0.9")))));
 
@@ -249,7 +251,8 @@ class SurveyFindingsTest {
 
     @Test
     void aVolumedriverTooOldToListItsClientsInforms() {
-        VolumeReport old = new VolumeReport(Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of());
+        VolumeReport old = new VolumeReport(
+                Set.of("vp1"), List.of(), List.of(), List.of(), Set.of("vp1"), Map.of(), VolumeDependencies.NONE);
         survey.volumes.put(at("e1"), read(old));
         survey.volumes.put(at("m1"), read(old));
         says(FindingSeverity.INFORMS, "vp1", VPoolCode.TOO_OLD_TO_LIST_CLIENTS);

@@ -18,6 +18,7 @@ import io.quiesce.command.Target;
 import io.quiesce.command.Unreadable;
 import io.quiesce.inventory.VPool;
 import io.quiesce.openvstorage.ScriptedRunner;
+import io.quiesce.openvstorage.volumes.VolumeDependencies.GuestDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -120,7 +121,7 @@ class VolumesTest {
                 + " 'b': {'owner': 'vp1M1', 'snapshots': []}");
 
         Reading<VolumeReport> seen =
-                new Volumes(host, Duration.ofSeconds(5), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
+                new Volumes(host, Duration.ofSeconds(5), List.of()).begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(seen)).isEqualTo(Map.of("a", VolumeState.ERROR, "b", VolumeState.BEGUN));
         assertThat(seen.orElseThrow().volumes().get(0).why())
@@ -167,13 +168,68 @@ class VolumesTest {
                         """)
                 .file("/domains/broken.xml", "<domain>")
                 .file("/domains/networks/default.xml", "<network/>");
-        Volumes named = new Volumes(host, Duration.ofSeconds(10), directory + "/domains");
+        Volumes named = new Volumes(host, Duration.ofSeconds(10), List.of(directory + "/domains"));
 
         VolumeReport seen =
                 answerOf(named.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
 
         assertThat(seen.disks()).isEqualTo(Map.of("vp1/a", "db.raw of db & co"));
         assertThat(seen.volumes()).extracting(Volume::id).containsExactly("a", "b");
+    }
+
+    @Test
+    void findsTheVolumesOfDefinedTransientAndEdgeGuests() {
+        vp1(
+                "'a': {'owner': 'vp1M2', 'snapshots': [], 'path': '/db.raw'}, 'b': {'owner': 'vp1M2', 'snapshots': [], 'path': '/edge.raw'}");
+        String guest = "<domain><name>%s</name><devices><disk>%s</disk></devices></domain>";
+        host.file("/defined/db.xml", guest.formatted("db", "<source file='/mnt/vp1//db.raw'/>"))
+                .file("/defined/cd.xml", guest.formatted("cd", "<source file='/mnt/vp1/install.iso'/>"))
+                .file("/defined/edge.xml", guest.formatted("edge", "<source protocol='openvstorage' name='edge'/>"))
+                .file(
+                        "/running/clone.xml",
+                        "<domstatus>%s</domstatus>"
+                                .formatted(
+                                        guest.formatted(
+                                                "clone",
+                                                "<source file='/srv/top.qcow2'/><backingStore><source file='/mnt/vp1/db.raw'/></backingStore>")));
+        Volumes probe = new Volumes(
+                host,
+                Duration.ofSeconds(10),
+                List.of(directory + "/defined", directory + "/none", directory + "/running"));
+
+        VolumeReport seen =
+                answerOf(probe.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
+
+        assertThat(seen.dependencies().guestDisks())
+                .containsExactlyInAnyOrder(
+                        new GuestDisk("db", "db.raw", Optional.of("vp1/a")),
+                        new GuestDisk("clone", "db.raw", Optional.of("vp1/a")),
+                        new GuestDisk("edge", "edge.raw", Optional.of("vp1/b")));
+    }
+
+    @Test
+    void reportsAGuestsDiskThatTheVolumedriverDoesNotIdentify() {
+        vp1("'down': {}");
+        host.file(
+                "/domains/db.xml",
+                "<domain><name>db</name><devices><disk><source file='/mnt/vp1/db.raw'/></disk></devices></domain>");
+        Volumes probe = new Volumes(host, Duration.ofSeconds(10), List.of(directory + "/domains"));
+
+        VolumeReport seen =
+                answerOf(probe.list(N1, List.of(new VPoolAccess("vp1", "/conf/vp1.json", "vp1M1", "/mnt/vp1"))));
+
+        assertThat(seen.dependencies().guestDisks()).containsExactly(new GuestDisk("db", "db.raw", Optional.empty()));
+    }
+
+    @Test
+    void readsMetadataServersInTheirOrderAndTheAddressesOfTheNode() {
+        vp1(
+                "'a': {'owner': 'vp1M1', 'snapshots': [], 'mds': ['10.0.0.9', '10.0.0.1']}, 'b': {'owner': 'vp1M1', 'snapshots': []}");
+
+        VolumeDependencies seen = answerOf(volumes.list(N1, List.of(VP1))).dependencies();
+
+        assertThat(seen.metadataServers()).isEqualTo(Map.of("vp1/a", List.of("10.0.0.9", "10.0.0.1")));
+        assertThat(seen.addresses()).contains("127.0.0.1").doesNotContain("127.255.255.255");
     }
 
     @Test
@@ -281,7 +337,7 @@ class VolumesTest {
                         .formatted(hung, hung, hung));
 
         Reading<VolumeReport> reading =
-                new Volumes(host, Duration.ofSeconds(1), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT);
+                new Volumes(host, Duration.ofSeconds(1), List.of()).begin(N1, List.of(VP1), SNAPSHOT);
 
         assertThat(states(reading))
                 .isEqualTo(Map.of(
@@ -303,7 +359,7 @@ class VolumesTest {
                   "a": {"owner": "vp1M2", "snapshots": [], "faults": {"info": "hangs"}},
                   "b": {"owner": "vp1M1", "snapshots": []}}}""");
 
-        assertThat(states(new Volumes(host, Duration.ofSeconds(1), "/nowhere").begin(N1, List.of(VP1), SNAPSHOT)))
+        assertThat(states(new Volumes(host, Duration.ofSeconds(1), List.of()).begin(N1, List.of(VP1), SNAPSHOT)))
                 .isEqualTo(Map.of("a", VolumeState.OWNER_DOWN, "b", VolumeState.BEGUN));
     }
 

@@ -3,9 +3,8 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
+import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.shutdown.RebootCode;
@@ -111,16 +110,60 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun.Question question = run.failsAt(REBOOT, "ovs-m1").because(GUESTS_MAY_RUN);
         hosts.stopWorkload("db01");
         question.answer("retry");
-        question = run.failsAt(REBOOT, "ovs-m1").because(QUORUM_AT_RISK);
+        question = run.failsAt(REBOOT, "ovs-m1").because(CANNOT_SPARE);
         hosts.fix("ovs-m2", Fault.ARAKOON_DOWN);
         question.answer("retry");
-        question = run.failsAt(REBOOT, "ovs-m1").because(NODE_NEEDED);
+        question = run.failsAt(REBOOT, "ovs-m1").because(CANNOT_SPARE);
         hosts.fix("ovs-e2", Fault.LOG_CATCHES_UP);
         question.answer("skip");
 
         run.endsAt("End_StepsWereSkipped");
         assertThat(hosts.changes("reboot")).isEmpty();
         assertThat(hosts.runs("db01")).isTrue();
+    }
+
+    @Test
+    void aGuestElsewhereThatUsesTheNodesVolumeBlocksThePlanAndEachDisruption() {
+        hosts.useVolumeOf("build01", "ovs-e1");
+        hosts.startWorkload("build01");
+        StoryRun blocked = reboot("ovs-e1");
+        blocked.findings().assertHas(ServerCode.GUEST_USES_VOLUMES, "build01", "ovs-m3", "ovs-e1", "build01.raw");
+        blocked.asks("Task_ApprovePlan").refuses("operator", "approve").answer("reject");
+        blocked.endsAt("End_PlanWasRejected");
+
+        hosts.stopWorkload("build01");
+        StoryRun run = reboot("ovs-e1");
+        run.asks("Task_ApprovePlan");
+        hosts.startWorkload("build01");
+        StoryRun.Question question =
+                run.approve().failsAt("Task_AskVirtualMachinesToStop", "ovs-e1").because(CANNOT_SPARE);
+        assertThat(hosts.changes()).isEmpty();
+
+        hosts.stopWorkload("build01");
+        hosts.fault("ovs-e1", Fault.FROZEN_FLUSH);
+        question.answer("retry");
+        run.asks("Task_DecideLongFlush");
+        hosts.startWorkload("build01");
+        hosts.fix("ovs-e1", Fault.FROZEN_FLUSH);
+        run.failsAt(REBOOT, "ovs-e1").because(CANNOT_SPARE);
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
+
+    @Test
+    void onlyTheMetadataServersThatThePlanNamedAreExcused() {
+        hosts.setMetadataMaster("ovs-m1", "ovs-e2");
+        hosts.fault("ovs-e2", Fault.FROZEN_FLUSH);
+        StoryRun run = reboot("ovs-e2");
+        run.findings().assertHas(ServerCode.METADATA_FAILS_OVER, "db01.raw of db01", "ovs-m1", "ovs-e2");
+        run.approve().asks("Task_DecideLongFlush");
+        hosts.setMetadataMaster("ovs-m2", "ovs-e2");
+        hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
+
+        StoryRun.Question question = run.failsAt(REBOOT, "ovs-e2").because(CANNOT_SPARE);
+        hosts.setMetadataMaster("ovs-m2", "ovs-m2");
+        question.answer("retry");
+
+        run.endsAt(BACK);
     }
 
     @Test

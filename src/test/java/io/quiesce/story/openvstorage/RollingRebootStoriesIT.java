@@ -1,5 +1,6 @@
 package io.quiesce.story.openvstorage;
 
+import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.shutdown.RebootCode;
@@ -55,6 +56,36 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
                         .toString())
                 .contains("build01");
         assertThat(hosts.changes("reboot")).containsExactly("ovs-e2");
+    }
+
+    @Test
+    void aLostTransactionLogStopsTheSeriesAndAVolumeThatNeverHadOneDoesNot() {
+        hosts.setHasLog("ovs-m1", false);
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-e1, ovs-e2, ovs-m3", "drainLimit", "PT20S"))
+                .approve();
+        StoryRun second = child(run, "ovs-e2");
+        second.passes("Task_RebootHosts");
+
+        hosts.setHasLog("ovs-m2", false);
+
+        second.endsAt("End_NodeIsBackWithOpenIssues");
+        run.failsAt("Task_RunSeries", "ovs-e2");
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e1", "ovs-e2");
+    }
+
+    @Test
+    void aNodeThatIsDoneAndHasFailedSinceKeepsTheNextFromItsReboot() {
+        hosts.setHasVolume("ovs-e1", false);
+        hosts.fault("ovs-e2", Fault.FROZEN_FLUSH);
+        StoryRun run = start(RUNBOOK, Map.of("onlyNodes", "ovs-e1, ovs-e2")).approve();
+        StoryRun second = child(run, "ovs-e2");
+        second.passes("Task_BeginFlush");
+
+        hosts.cutPower("ovs-e1");
+        hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
+
+        second.failsAt("Task_RebootHosts", "ovs-e2").because(CANNOT_SPARE);
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e1");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quiesce.story.openvstorage;
 
+import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.story.Fault;
@@ -38,6 +39,27 @@ class StopServerStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(run.variable("keptOnline")).contains("1 of 3", "voldrv");
         assertThat(hosts.changes("shutdown")).isEmpty();
         assertThat(hosts.snapshotsLeft()).isEmpty();
+    }
+
+    @Test
+    void keepsAServerOnlineWhileAGuestElsewhereUsesItsVolume() {
+        hosts.useVolumeOf("build01", "ovs-e2");
+        hosts.startWorkload("build01");
+        StoryRun blocked = stop("ovs-e2");
+        blocked.endsAt(KEPT_ONLINE);
+        assertThat(blocked.variable("keptOnline")).contains("build01", "ovs-m3");
+
+        hosts.stopWorkload("build01");
+        StoryRun run = stop("ovs-e2");
+        run.asks("Task_ApprovePlan");
+        hosts.startWorkload("build01");
+
+        run.approve()
+                .failsAt("Task_PowerOffNodes", "ovs-e2")
+                .because(CANNOT_SPARE)
+                .answer("skip");
+        run.endsAt(KEPT_ONLINE);
+        assertThat(hosts.off()).isEmpty();
     }
 
     @ParameterizedTest

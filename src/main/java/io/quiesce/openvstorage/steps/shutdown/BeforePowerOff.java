@@ -19,7 +19,6 @@ import java.util.Set;
  * @param askedOff the nodes that the run has asked to power off so far
  * @param volumes the volumes of the nodes still on, with this run's snapshots; empty once too few masters are on
  * @param earlier the state of the nodes that the plan powers off earlier
- * @param quorumLost why the cluster would lose its quorum; checked only when a single server is stopped
  */
 record BeforePowerOff(
         List<Sample> flush,
@@ -27,8 +26,7 @@ record BeforePowerOff(
         Set<String> askedOff,
         Optional<VolumeSample> volumes,
         RunningGuests guests,
-        Map<Target, Sighting> earlier,
-        Optional<String> quorumLost) {
+        Map<Target, Sighting> earlier) {
 
     BeforePowerOff {
         flush = List.copyOf(flush);

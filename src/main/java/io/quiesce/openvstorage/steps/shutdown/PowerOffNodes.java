@@ -15,6 +15,7 @@ import io.quiesce.steps.hosts.OwnControllers;
 import io.quiesce.steps.power.GoOffRequest;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.MayStop;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class PowerOffNodes implements Step {
 
     private final ShutdownRecords records;
     private final PowerOffGate gate;
+    private final MayStop mayStop;
     private final OwnControllers controllers;
     private final GoOffRequest request;
     private final DrainSettings settings;
@@ -56,11 +58,13 @@ final class PowerOffNodes implements Step {
     PowerOffNodes(
             ShutdownRecords records,
             PowerOffGate gate,
+            MayStop mayStop,
             OwnControllers controllers,
             GoOffRequest request,
             DrainSettings settings) {
         this.records = records;
         this.gate = gate;
+        this.mayStop = mayStop;
         this.controllers = controllers;
         this.request = request;
         this.settings = settings;
@@ -89,7 +93,9 @@ final class PowerOffNodes implements Step {
             going.addAll(failure.objects());
             return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
         }
-        return powerOff(context, machineIds);
+        Optional<Outcome> refusal =
+                plan.ofOneServer() ? mayStop.ask(context, name(), machineIds.keySet()) : Optional.empty();
+        return refusal.orElseGet(() -> powerOff(context, machineIds));
     }
 
     private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {

@@ -43,7 +43,6 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 .or(() -> undeletedSnapshots(seen))
                 .or(() -> arrivingSnapshots(seen))
                 .or(() -> runningMachines(seen))
-                .or(() -> seen.quorumLost().map(why -> PowerOffSentences.quorumLost(plan, why)))
                 .or(() -> earlierNodesStillUp(seen.earlier()));
     }
 
@@ -126,8 +125,13 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         RunningGuests guests = seen.guests();
         Map<Target, String> owed = new TreeMap<>(guests.upButUnread(seen.askedOff()));
         owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
-        guests.running().forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
         owed.keySet().removeIf(target -> leftOut.contains(target.node()));
+        guests.running().forEach((target, machines) -> {
+            // a single server can wait, so no skip excuses guests that are seen running
+            if (plan.ofOneServer() || !leftOut.contains(target.node())) {
+                owed.put(target, PowerOffSentences.machinesRun(machines));
+            }
+        });
         return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
     }
 

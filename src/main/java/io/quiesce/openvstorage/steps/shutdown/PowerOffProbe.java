@@ -3,7 +3,6 @@ package io.quiesce.openvstorage.steps.shutdown;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
@@ -56,8 +55,7 @@ final class PowerOffProbe {
         List<Target> earlier = debts.nodesBefore(going);
 
         Map<Target, Sighting> sightings = earlier.isEmpty() ? Map.of() : presenceProbe.ask(earlier, context.runner());
-        Optional<String> quorumLost = plan.ofOneServer() ? quorumLost(plan, context) : Optional.empty();
-        return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings, quorumLost);
+        return new BeforePowerOff(flush, consents.of(runId, flush), off, volumes, machines, sightings);
     }
 
     /** Ignores silent nodes once the power-off has begun. The step that powers such a node off handles its silence. */
@@ -78,11 +76,5 @@ final class PowerOffProbe {
                     report instanceof Reading.NotRead<VolumeReport> failed && Sighting.mayBeOff(failed.result());
             return isSilent && !off.isEmpty() ? NOTHING : report;
         });
-    }
-
-    /** Counts the masters again. Since the count in the diagram, the run may have waited hours for a decision. */
-    private static Optional<String> quorumLost(ShutdownPlan plan, StepContext context) {
-        QuorumVerdict quorum = MasterCount.without(new Target(plan.cluster(), plan.server()), context);
-        return quorum instanceof QuorumVerdict.MustStayOn refused ? Optional.of(refused.why()) : Optional.empty();
     }
 }

@@ -2,7 +2,6 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
 
@@ -10,7 +9,6 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Step;
-import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.support.Failures;
@@ -56,12 +54,6 @@ final class PowerOffSentences {
                 SNAPSHOT_IN_TRANSFER,
                 "A new snapshot is on its way to the backend: %s. No node goes off before it has arrived."
                         .formatted(Naming.firstFew(volumes, MAX_NAMED)));
-    }
-
-    static Failure quorumLost(ShutdownPlan plan, String why) {
-        Target server = new Target(plan.cluster(), plan.server());
-        return Failures.onNodes(
-                QUORUM_AT_RISK, Step.nameOf(PowerOffNodes.class), Map.of(server, why), "The server stays on.");
     }
 
     static String machinesUnknown(String why) {

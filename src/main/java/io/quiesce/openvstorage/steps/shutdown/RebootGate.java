@@ -2,20 +2,17 @@ package io.quiesce.openvstorage.steps.shutdown;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.OpenVStorage;
-import io.quiesce.openvstorage.shutdown.RebootFindings;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.SampleFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.steps.vms.GuestsOfPlan;
-import io.quiesce.plan.Finding;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Sample;
@@ -28,7 +25,7 @@ import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps any diagram from patching or rebooting an Open vStorage node that is in service, or that the cluster needs. It
+ * Keeps any diagram from patching or rebooting an Open vStorage node that is still in service. It
  * asks the hosts anew each time, since a patch or a question may take hours.
  */
 @Component
@@ -36,24 +33,16 @@ public final class RebootGate {
 
     private static final String STEP = "Reboot hosts";
     private static final String SKIPPING = "The node is not rebooted. The run goes on.";
-    private static final int NAMED = 3;
 
     private final AnyPlan plans;
-    private final EnvironmentProbe probe;
     private final PowerOffGate powerOff;
     private final Transcript transcript;
     private final Decisions decisions;
     private final ShutdownRecords records;
 
     RebootGate(
-            AnyPlan plans,
-            EnvironmentProbe probe,
-            PowerOffGate powerOff,
-            Transcript transcript,
-            Decisions decisions,
-            ShutdownRecords records) {
+            AnyPlan plans, PowerOffGate powerOff, Transcript transcript, Decisions decisions, ShutdownRecords records) {
         this.plans = plans;
-        this.probe = probe;
         this.powerOff = powerOff;
         this.transcript = transcript;
         this.decisions = decisions;
@@ -79,15 +68,9 @@ public final class RebootGate {
     }
 
     private Optional<Failure> owed(StepContext context, ShutdownPlan plan) {
-        Target node = new Target(plan.cluster(), plan.server());
-        // first, so that guests and quorum are the last things to be read before the command
-        List<Finding> obstacles = new RebootFindings(probe.survey(context.cluster(), context), node).obstacles();
-        return powerOff.owed(context, plan, Set.of(node.node()))
+        return powerOff.owed(context, plan, Set.of(plan.server()))
                 .map(PowerOffGate.Owed::failure)
-                .or(() -> earlyFlush(context.runId()))
-                .or(() -> obstacles.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(Failure.of(NODE_NEEDED, STEP, Finding.sentences(obstacles, NAMED))));
+                .or(() -> earlyFlush(context.runId()));
     }
 
     /** A shutdown may be urgent, so it goes on when a person skips a whole node. A reboot can wait. */

@@ -8,6 +8,7 @@ import io.quiesce.openvstorage.health.Diagnosis;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.volumes.Dtl;
+import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.plan.Naming;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RecordPerRun;
@@ -47,20 +48,26 @@ final class WaitUntilAsBefore implements Step {
 
     @Override
     public Outcome run(StepContext context) {
-        Set<String> known =
-                Set.copyOf(context.approvedPlan(SurveyedShutdown.class).known());
+        SurveyedShutdown before = context.approvedPlan(SurveyedShutdown.class);
         if (!new Diagnosis(healthRecords.of(context.runId()).problems()).healthy()) {
             return Outcome.done(Map.of("asBefore", false));
         }
-        List<String> behind =
-                Dtl.notInSync(probe.survey(context.cluster(), context).volumeSample(), known);
+        VolumeSample now = probe.survey(context.cluster(), context).volumeSample();
+        List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
+        List<String> lost = Dtl.lost(now, before.withLog());
+        boolean asBefore = behind.isEmpty() && lost.isEmpty();
+        if (!asBefore
+                && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+            return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+        }
         if (!behind.isEmpty()) {
-            if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
-                return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
-            }
             context.note(
                     "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));
         }
-        return Outcome.done(Map.of("asBefore", behind.isEmpty()));
+        if (!lost.isEmpty()) {
+            context.note("The transaction log is gone for %s, so recent writes have only one copy."
+                    .formatted(Naming.firstFew(lost, NAMED)));
+        }
+        return Outcome.done(Map.of("asBefore", asBefore));
     }
 }

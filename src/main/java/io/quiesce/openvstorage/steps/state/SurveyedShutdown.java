@@ -6,6 +6,7 @@ import io.quiesce.openvstorage.node.ServiceUnit;
 import io.quiesce.openvstorage.shutdown.RebootPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.volumes.Dtl;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.PlannedAct;
 import io.quiesce.plan.Surveyed;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param services the units that ran on each node, for the restart
  * @param roles the role of each node that was up
  * @param known the problems that existed before the shutdown, see {@link Survey#problemKeys}
+ * @param withLog the keys of the volumes that had a transaction log; empty in the plan of an earlier release
  * @param reboot null unless the plan's one server is rebooted instead of powered off
  */
 public record SurveyedShutdown(
@@ -31,6 +33,7 @@ public record SurveyedShutdown(
         Map<String, List<String>> services,
         Map<String, String> roles,
         List<String> known,
+        List<String> withLog,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RebootPlan reboot)
         implements Surveyed.WithPlan {
 
@@ -41,6 +44,7 @@ public record SurveyedShutdown(
         services = Map.copyOf(services);
         roles = Map.copyOf(roles);
         known = List.copyOf(known);
+        withLog = withLog == null ? List.of() : List.copyOf(withLog);
     }
 
     public static SurveyedShutdown of(ShutdownPlan plan, List<Finding> findings, Survey survey) {
@@ -55,11 +59,18 @@ public record SurveyedShutdown(
             services.put(target.node(), running);
             facts.role().ifPresent(role -> roles.put(target.node(), role.word()));
         });
-        return new SurveyedShutdown(plan, findings, services, roles, List.copyOf(survey.problemKeys()), null);
+        return new SurveyedShutdown(
+                plan,
+                findings,
+                services,
+                roles,
+                List.copyOf(survey.problemKeys()),
+                Dtl.withLog(survey.volumeSample()),
+                null);
     }
 
     public SurveyedShutdown withReboot(RebootPlan of) {
-        return new SurveyedShutdown(plan, findings, services, roles, known, of);
+        return new SurveyedShutdown(plan, findings, services, roles, known, withLog, of);
     }
 
     /** Returns the approved plan of a run that reboots a node; empty for a run of any other runbook. */

@@ -12,6 +12,7 @@ import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.transcript.Decisions;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,10 @@ public final class GuestsOfPlan {
             Step.beanOf(DestroyVirtualMachines.class));
 
     private final Decisions decisions;
+    private final MayStop mayStop;
 
-    GuestsOfPlan(Decisions decisions) {
+    GuestsOfPlan(Decisions decisions, MayStop mayStop) {
+        this.mayStop = mayStop;
         this.decisions = decisions;
     }
 
@@ -52,8 +55,15 @@ public final class GuestsOfPlan {
         return RunningGuests.read(plan, decisions.skipped(context.runId(), STEPS)::contains, context);
     }
 
-    /** Sends the request to each of these running machines. The nodes are handled in parallel. */
+    /** Sends the request to each of these running machines, unless they are on a single server that is needed. */
     Outcome stop(StepContext context, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
+        if (context.approvedPlan(SurveyedShutdown.class).plan().ofOneServer()) {
+            Optional<Outcome> refusal =
+                    mayStop.ask(context, step, machines.running().keySet());
+            if (refusal.isPresent()) {
+                return refusal.get();
+            }
+        }
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         if (!machines.running().isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(context.runner());

@@ -4,7 +4,6 @@ import static io.quiesce.execution.api.FailureAssert.assertThatFailure;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
-import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOTS_LEFT;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.SNAPSHOT_IN_TRANSFER;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.VPOOL_NOT_LISTED;
@@ -16,6 +15,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureAssert;
+import io.quiesce.openvstorage.node.Fixtures;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -84,8 +84,7 @@ class PowerOffPreconditionsTest {
                 Set.of(),
                 Optional.of(NO_SNAPSHOTS),
                 NO_GUESTS,
-                Map.of(),
-                Optional.empty());
+                Map.of());
     }
 
     private static List<Sample> samples(long... left) {
@@ -130,13 +129,7 @@ class PowerOffPreconditionsTest {
         assertThat(owed(
                         debts(),
                         new BeforePowerOff(
-                                samples(3, 1),
-                                ofAnother,
-                                Set.of(),
-                                Optional.of(NO_SNAPSHOTS),
-                                NO_GUESTS,
-                                Map.of(),
-                                Optional.empty())))
+                                samples(3, 1), ofAnother, Set.of(), Optional.of(NO_SNAPSHOTS), NO_GUESTS, Map.of())))
                 .isPresent();
     }
 
@@ -149,8 +142,7 @@ class PowerOffPreconditionsTest {
                 Set.of(),
                 withVolume(VolumeState.PENDING, false).volumes(),
                 NO_GUESTS,
-                Map.of(),
-                Optional.empty());
+                Map.of());
 
         assertThat(debts().isOnItsWay(seen)).isTrue();
         assertThat(debts().first(seen).orElseThrow().objects())
@@ -171,13 +163,7 @@ class PowerOffPreconditionsTest {
                 "vp1", "a", Optional.empty(), state, "", noSize, noSize, List.of(snapshots), Optional.empty());
         VolumeSample left = new VolumeSample(List.of(volume), Map.of(), Map.of(), Set.of(), Map.of());
         return new BeforePowerOff(
-                samples(0),
-                forced ? ONLY_A : FlushConsent.NONE,
-                Set.of(),
-                Optional.of(left),
-                NO_GUESTS,
-                Map.of(),
-                Optional.empty());
+                samples(0), forced ? ONLY_A : FlushConsent.NONE, Set.of(), Optional.of(left), NO_GUESTS, Map.of());
     }
 
     @Test
@@ -196,13 +182,7 @@ class PowerOffPreconditionsTest {
                 List.of(), Map.of(), Map.of(), Set.of(), Map.of(new Target("ovs", "e1"), "no answer within 120 s"));
 
         assertThat(debts().first(new BeforePowerOff(
-                        samples(0),
-                        FlushConsent.NONE,
-                        Set.of(),
-                        Optional.of(silent),
-                        NO_GUESTS,
-                        Map.of(),
-                        Optional.empty())))
+                        samples(0), FlushConsent.NONE, Set.of(), Optional.of(silent), NO_GUESTS, Map.of())))
                 .hasValueSatisfying(
                         failure -> assertThat(failure.whatSkipMeans()).isEqualTo(PowerOffSentences.ALL_STAY_ON));
     }
@@ -219,13 +199,7 @@ class PowerOffPreconditionsTest {
 
     private static BeforePowerOff later(VolumeSample volumes) {
         return new BeforePowerOff(
-                samples(3),
-                FlushConsent.NONE,
-                Set.of("e1"),
-                Optional.of(volumes),
-                NO_GUESTS,
-                Map.of(),
-                Optional.empty());
+                samples(3), FlushConsent.NONE, Set.of("e1"), Optional.of(volumes), NO_GUESTS, Map.of());
     }
 
     /** The framework goes on making snapshots until its masters are off. */
@@ -269,8 +243,7 @@ class PowerOffPreconditionsTest {
         CommandResult refused = new CommandResult.Exited(1, Output.EMPTY, Output.EMPTY);
         unknown.forEach((node, why) -> failed.put(node, new Reading.NotRead<>(why, refused)));
         RunningGuests guests = new RunningGuests(running, failed);
-        return new BeforePowerOff(
-                samples(0), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of(), Optional.empty());
+        return new BeforePowerOff(samples(0), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of());
     }
 
     @Test
@@ -294,7 +267,7 @@ class PowerOffPreconditionsTest {
     // Quorum
 
     @Test
-    void aServerWithoutWhichTheQuorumIsLostStaysOn() {
+    void noSkipExcusesRunningGuestsOnASingleServer() {
         ShutdownPlan ofM1 = new ShutdownPlan(
                 "ovs",
                 "m1",
@@ -307,24 +280,14 @@ class PowerOffPreconditionsTest {
                 List.of(),
                 Map.of(),
                 List.of());
-        Optional<String> lost = Optional.of("1 of 3 masters would be left");
+        RunningGuests guests = new RunningGuests(
+                Map.of(new Target("ovs", "m1"), List.of(Fixtures.machine("db01", DomainState.RUNNING))), Map.of());
 
-        assertThat(new PowerOffPreconditions(ofM1, ShutdownRecord.EMPTY, Set.of())
+        assertThat(new PowerOffPreconditions(ofM1, ShutdownRecord.EMPTY, Set.of("m1"))
                         .first(new BeforePowerOff(
-                                List.of(),
-                                FlushConsent.NONE,
-                                Set.of(),
-                                Optional.of(NO_SNAPSHOTS),
-                                NO_GUESTS,
-                                Map.of(),
-                                lost)))
-                .hasValueSatisfying(failure -> {
-                    assertThatFailure(failure)
-                            .hasReason(QUORUM_AT_RISK)
-                            .isOn("m1")
-                            .mentions("1 of 3");
-                    assertThat(failure.whatSkipMeans()).isEqualTo("The server stays on.");
-                });
+                                List.of(), FlushConsent.NONE, Set.of(), Optional.of(NO_SNAPSHOTS), guests, Map.of())))
+                .hasValueSatisfying(failure ->
+                        assertThatFailure(failure).hasReason(GUESTS_MAY_RUN).isOn("m1"));
     }
 
     // Order
@@ -370,7 +333,6 @@ class PowerOffPreconditionsTest {
 
     private static BeforePowerOff earlier(CommandResult probe) {
         Map<Target, Sighting> earlier = Map.of(M1, new Sighting(probe, Optional.empty()));
-        return new BeforePowerOff(
-                samples(0), FlushConsent.NONE, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier, Optional.empty());
+        return new BeforePowerOff(samples(0), FlushConsent.NONE, Set.of("e1"), Optional.empty(), NO_GUESTS, earlier);
     }
 }

@@ -64,7 +64,7 @@ class DestroyVirtualMachinesTest {
                 List.of());
         approved.keep(
                 RUN,
-                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of(), null),
+                new SurveyedShutdown(plan, List.of(), Map.of(), Map.of(), List.of(), List.of(), null),
                 new PlanFixtures.Look(SurveyedShutdown.class),
                 new PlanView("Shut down", "a test", "olga", "30 min", null, null, List.of(), List.of(), null, null));
         plans.approve(RUN, "olga");
@@ -115,7 +115,7 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(decisions);
+        GuestsOfPlan guests = new GuestsOfPlan(decisions, (context, step, going) -> Optional.empty());
         StepServices services = new StepServices(null, null, approved, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
                 .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));

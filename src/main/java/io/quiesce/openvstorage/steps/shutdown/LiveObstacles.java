@@ -1,0 +1,63 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.arakoon.QuorumVerdict;
+import io.quiesce.openvstorage.shutdown.Obstacles;
+import io.quiesce.openvstorage.shutdown.RebootFindings;
+import io.quiesce.openvstorage.shutdown.ServerCode;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
+import io.quiesce.steps.plan.AnyPlan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Component;
+
+/** Asks the hosts anew what the plan has asked: whether the other nodes can do without a server. */
+@Component
+public final class LiveObstacles {
+
+    private final AnyPlan plans;
+    private final EnvironmentProbe probe;
+
+    LiveObstacles(AnyPlan plans, EnvironmentProbe probe) {
+        this.plans = plans;
+        this.probe = probe;
+    }
+
+    public List<Finding> of(StepContext context, Collection<Target> going) {
+        if (going.size() != 1) {
+            List<String> nodes = going.stream().map(Target::node).toList();
+            return List.of(Finding.blocks(context.cluster().name(), ServerCode.ONE_AT_A_TIME, nodes));
+        }
+        Target server = going.iterator().next();
+        Survey survey = probe.survey(context.cluster(), context);
+        QuorumVerdict quorum = MasterCount.without(server, survey);
+        if (!(plans.of(context.runId()) instanceof SurveyedShutdown surveyed)) {
+            // a plan of another kind could not have shown these warnings
+            return Obstacles.of(survey, server, quorum, Set.of()).stream()
+                    .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                    .toList();
+        }
+        List<Finding> findings =
+                new ArrayList<>(Obstacles.of(survey, server, quorum, volumesOf(server, surveyed.plan())));
+        if (surveyed.reboot() != null) {
+            findings.addAll(new RebootFindings(survey, server).faultsOfOthers());
+        }
+        return findings;
+    }
+
+    private static Set<String> volumesOf(Target server, ShutdownPlan plan) {
+        return plan.pools().stream()
+                .filter(pool -> pool.node().equals(server.node()))
+                .flatMap(PlannedFlush::volumeKeys)
+                .collect(Collectors.toSet());
+    }
+}
