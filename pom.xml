@@ -31,12 +31,10 @@
   </scm>
 
   <properties>
-    <!-- what is shown in many circumstances is tagged "matrix": mvn verify runs the slice of it, and mvn -Pmatrix verify all -->
-    <excluded.tests>crash,matrix &amp; !slice</excluded.tests>
-    <included.tests/>
-    <all.tests>false</all.tests>
-    <unit.forks>2</unit.forks>
-    <!-- more than two cores need, because much of the time is spent waiting for hosts and browsers -->
+    <!-- mvn verify runs the tests without a tag; io.quiesce.Part lists the tags -->
+    <included.tags/>
+    <excluded.tags>any()</excluded.tags>
+    <!-- more than two cores need, because much of the time is spent waiting for timers and hosts -->
     <it.forks>3</it.forks>
     <analysis.skip>false</analysis.skip>
     <!-- only the checks that can fail the build; -Danalysis.checks= adds Error Prone's warnings -->
@@ -550,11 +548,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- most of the time is spent in the lab's programs -->
-          <forkCount>${unit.forks}</forkCount>
-          <systemPropertyVariables>
-            <allTests>${all.tests}</allTests>
-          </systemPropertyVariables>
+          <excludedGroups>${excluded.tags}</excludedGroups>
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
       <plugin>
@@ -563,13 +558,12 @@
         <configuration>
           <!-- tests run on the classes, not on the repackaged jar -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <groups>${included.tests}</groups>
-          <excludedGroups>${excluded.tests}</excludedGroups>
+          <groups>${included.tags}</groups>
+          <excludedGroups>${excluded.tags}</excludedGroups>
           <forkCount>${it.forks}</forkCount>
-          <!-- the long scenarios come before the last short classes, so that the forks end together -->
+          <!-- classes that share an application follow each other, and short ones come last, so that the forks end together -->
           <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
-            <allTests>${all.tests}</allTests>
             <!-- only one lab at a time may use a directory; the whole text cannot be the placeholder, which would be empty then -->
             <labDirectory>target/lab-it-${surefire.forkNumber}</labDirectory>
             <!-- processes of their own are started from it -->
@@ -578,33 +572,6 @@
             <notices>skip=${notices.skip}</notices>
           </systemPropertyVariables>
         </configuration>
-        <executions>
-          <execution>
-            <!-- the parent's own execution; one under another id would run all tests a second time -->
-            <id>default</id>
-            <configuration>
-              <excludes>
-                <exclude>**/ReachedFlowNodesIT.java</exclude>
-                <exclude>**/DrawnPathsIT.java</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- look at what the scenarios have left -->
-            <id>reached-flow-nodes</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/ReachedFlowNodesIT.java</include>
-                <include>**/DrawnPathsIT.java</include>
-              </includes>
-              <summaryFile>${project.build.directory}/failsafe-reports/failsafe-summary-reached.xml</summaryFile>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
@@ -675,13 +642,14 @@
   </build>
 
   <profiles>
-    <!-- the inner loop: the unit tests that need no lab, without static analysis -->
+    <!-- the tests that need more than a JVM; -Dpart=browser,ssh runs only these parts -->
     <profile>
-      <id>quick</id>
+      <id>system</id>
       <properties>
-        <skipITs>true</skipITs>
-        <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
-        <notices.skip>true</notices.skip>
+        <part>lab,browser,postgresql,ssh,directories,programs,upgrade,crash</part>
+        <included.tags>${part}</included.tags>
+        <excluded.tags/>
+        <it.forks>2</it.forks>
         <spotless.check.skip>true</spotless.check.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
@@ -689,33 +657,57 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>part</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>part</property>
+                      <regex>((lab|browser|postgresql|ssh|directories|programs|upgrade|crash)(,|$))+</regex>
+                      <regexMessage>The part is '${part}', expected one or more of lab,browser,postgresql,ssh,directories,programs,upgrade,crash</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <excludedGroups>slow</excludedGroups>
-              <excludes>
-                <exclude>io/quiesce/lab/**</exclude>
-                <exclude>**/*$*</exclude>
-              </excludes>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*IT.java</include>
+              </includes>
+              <failIfNoTests>true</failIfNoTests>
             </configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
+    <!-- the whole search; Maven passes options such as -Dsimulation.seed on to the tests -->
     <profile>
-      <id>matrix</id>
+      <id>simulation</id>
       <properties>
-        <excluded.tests>crash</excluded.tests>
-        <all.tests>true</all.tests>
-        <unit.forks>4</unit.forks>
-        <it.forks>4</it.forks>
-      </properties>
-    </profile>
-    <!-- of the matrix, what is refused and what is aborted; with nothing that mvn verify runs -->
-    <profile>
-      <id>ci</id>
-      <properties>
-        <included.tests>ci</included.tests>
-        <excluded.tests>slice</excluded.tests>
+        <included.tags>simulation</included.tags>
+        <excluded.tags/>
+        <it.forks>2</it.forks>
+        <!-- these JVMs live long enough to profit from the optimising compiler -->
+        <argLine>-XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+        <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
+        <notices.skip>true</notices.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <analysis.skip>true</analysis.skip>
       </properties>
@@ -732,15 +724,12 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <reportsDirectory>${project.build.directory}/ci-reports</reportsDirectory>
-              <summaryFile>${project.build.directory}/ci-reports/failsafe-summary.xml</summaryFile>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*IT.java</include>
+              </includes>
+              <failIfNoTests>true</failIfNoTests>
             </configuration>
-            <executions>
-              <execution>
-                <id>reached-flow-nodes</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>
@@ -856,41 +845,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- kills the engine at each step of each runbook, for hours, and writes docs/development/crash-matrix.md -->
-    <profile>
-      <id>crash</id>
-      <properties>
-        <included.tests>crash</included.tests>
-        <excluded.tests/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skip>true</skip>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/scenario/crash/*IT.java</include>
-              </includes>
-              <forkCount>1</forkCount>
-            </configuration>
-            <executions>
-              <execution>
-                <id>reached-flow-nodes</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- measures instead of testing: start, memory, where a run spends its time, what distance costs -->
     <profile>
       <id>bench</id>
@@ -919,12 +873,6 @@
               <!-- one at a time: they measure -->
               <forkCount>1</forkCount>
             </configuration>
-            <executions>
-              <execution>
-                <id>reached-flow-nodes</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
 import java.io.File;
@@ -42,8 +43,6 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 
 /** Tests the proxy setup of {@code docs/how-to/install.md}, with a port other than 443 and a path prefix. */
-@Tag("matrix")
-@Tag("ci")
 @SpringBootTest(
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.RANDOM_PORT,
@@ -56,6 +55,7 @@ import org.springframework.context.annotation.Import;
             "camunda.bpm.job-execution.enabled=false"
         })
 @Import(TestDiagrams.class)
+@Tag(Part.DIRECTORIES)
 class BehindProxyIT {
 
     private static final Pattern EXAMPLE = Pattern.compile("```nginx\\n(.*?)```", Pattern.DOTALL);

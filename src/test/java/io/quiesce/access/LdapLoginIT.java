@@ -6,6 +6,7 @@ import static io.quiesce.access.WithDecideRunbook.assertStatus;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.access.ldap.TestDirectory;
 import io.quiesce.api.Routes;
 import io.quiesce.audit.AuditEntry;
@@ -33,9 +34,8 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
 /** Logins, sessions and tokens of people from LDAP, while the directory changes or is down. */
-@Tag("matrix")
-@Tag("ci")
 @TestPropertySource(properties = {"spring.datasource.url=jdbc:h2:mem:ldap", "quiesce.ldap.timeout=60s"})
+@Tag(Part.DIRECTORIES)
 class LdapLoginIT extends WithDirectory {
 
     private static TestDirectory directory;

@@ -5,6 +5,7 @@ import static io.quiesce.access.oidc.MockProvider.DISCOVERY;
 import static io.quiesce.access.oidc.MockProvider.parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.access.oidc.MockProvider;
 import io.quiesce.api.Routes;
 import io.quiesce.audit.AuditEntry;
@@ -26,8 +27,6 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
 /** Logins, sessions and tokens by OpenID Connect. The test stands in for a proxy with another address and a prefix. */
-@Tag("matrix")
-@Tag("ci")
 @TestPropertySource(
         properties = {
             "spring.datasource.url=jdbc:h2:mem:oidc",
@@ -39,6 +38,7 @@ import org.springframework.test.context.TestPropertySource;
             "quiesce.sso.groups.auditor.oidc=audit"
         })
 @TestMethodOrder(OrderAnnotation.class)
+@Tag(Part.DIRECTORIES)
 class OidcLoginIT extends WithDirectory {
 
     private static final String RUNS = "/q" + Routes.RUNS;

@@ -28,15 +28,12 @@ import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** A person in every group chooses force, then tries each engine endpoint to act as the second person too. */
 @InEngine
-@Tag("matrix")
-@Tag("ci")
 class OneAloneIT {
 
     private static final String ALONE = "solo";

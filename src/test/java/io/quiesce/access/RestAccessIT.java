@@ -2,6 +2,7 @@ package io.quiesce.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -53,8 +54,7 @@ class RestAccessIT extends WithDecideRunbook {
     }
 
     /** The engine's own lock would refuse the right password after the first wrong one. */
-    @Tag("matrix")
-    @Tag("ci")
+    @Tag(Part.DIRECTORIES)
     @Test
     void nobodyLocksAnotherPersonOut() {
         newcomer("guessed", "right-password");
@@ -66,8 +66,7 @@ class RestAccessIT extends WithDecideRunbook {
         assertStatus(200, Browser.basic(port, "guessed", "right-password").get(REST + "/task"));
     }
 
-    @Tag("matrix")
-    @Tag("ci")
+    @Tag(Part.DIRECTORIES)
     @Test
     void aFullQueueIsNotReportedAsAWrongPassword() {
         newcomer("besieged", "right-password");

@@ -23,14 +23,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.identity.User;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a token opens, and what it does not. */
-@Tag("matrix")
-@Tag("ci")
 class TokenLoginIT extends WithDecideRunbook {
 
     private static final String PASSWORD = "a-password";

@@ -23,15 +23,12 @@ import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.authorization.Authorization;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** What groups and holds do to runs. {@link RoleTableIT} has the single requests. */
-@Tag("matrix")
-@Tag("ci")
 class ClusterRightsStoriesIT extends ReservedClusterStory {
 
     private static final String SERIES = "hosts-rolling-reboot";

@@ -1,5 +1,6 @@
 package io.quiesce.approval;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 final class HoldsOnPostgresIT extends HoldsTest {
 
     @Override

@@ -28,15 +28,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Sends each request of the manual's table as each role, from inside and from outside the cluster's groups. Most bodies
  * are faulty on purpose: a request that passes the check of rights then changes nothing.
  */
-@Tag("matrix")
-@Tag("ci")
 class RoleTableIT extends ReservedClusterStory {
 
     private static final List<String> KEYS = List.of("start", "answer", "abort");

@@ -1,10 +1,13 @@
 package io.quiesce.audit;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import io.quiesce.transcript.TestRows;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag(Part.POSTGRESQL)
 final class AuditLogOnPostgresIT extends AuditLogTest {
 
     @Override

@@ -22,14 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What people do through the real doors, and the events that it leaves. */
-@Tag("matrix")
-@Tag("ci")
 class AuditStoriesIT extends Story<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

@@ -3,6 +3,7 @@ package io.quiesce.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quiesce.Part;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +69,7 @@ class ScriptDeliveryTest {
         assertThat(run(delivery("n1", "exit 0"))).isEqualTo(126);
     }
 
+    @Tag(Part.SSH)
     @Test
     void aReadOnlyScriptOfRootNeedsNoDisk() throws Exception {
         assumeTrue(System.getProperty("user.name").equals("root") && Files.isWritable(Path.of("/run")));

@@ -1,12 +1,12 @@
 package io.quiesce.database;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.POSTGRESQL)
 final class LabDatabaseOnPostgresIT extends LabDatabaseTest {
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.lab.state.Journal;
 import io.quiesce.lab.state.KeyFiles;
 import io.quiesce.lab.state.StateFile;
@@ -29,12 +30,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lab's SSH servers as an ordinary client, on a cluster of two nodes. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class LabIT {
 
     private static final DefaultConfig CONFIG = new DefaultConfig();

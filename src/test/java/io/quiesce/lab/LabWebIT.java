@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.lab.state.RedfishClient;
 import io.quiesce.lab.state.StateFile;
 import java.io.IOException;
@@ -16,13 +17,13 @@ import java.time.Instant;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The lab over HTTP, as the stand-alone lab serves it, with the clusters that come with it. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class LabWebIT {
 
     @TempDir

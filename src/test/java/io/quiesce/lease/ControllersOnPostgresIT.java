@@ -1,12 +1,13 @@
 package io.quiesce.lease;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 class ControllersOnPostgresIT extends ControllersTest {
 
     @Override

@@ -1,9 +1,12 @@
 package io.quiesce.lease;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag(Part.POSTGRESQL)
 final class PlansOnPostgresIT extends PlansTest {
 
     @Override

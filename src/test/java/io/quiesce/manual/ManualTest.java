@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeps the manual connected and short. */
+/** Keeps the manual connected. */
 class ManualTest {
 
     /** Other projects' pages are cited as "docs/x.md of owner/name". */

@@ -22,11 +22,6 @@ record Page(Path file, String text) {
         return new Page(file, Files.readString(file));
     }
 
-    /** Counts as {@code wc -w} does, so code and the bars of tables count too. */
-    int words() {
-        return text.strip().split("\\s+").length;
-    }
-
     /** The files of the repository that this page links to or shows. */
     List<Path> linkedFiles() {
         return localLinks().stream().map(this::target).toList();

@@ -4,6 +4,7 @@ import static io.quiesce.Runs.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
 import java.io.IOException;
@@ -23,8 +24,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 
 /** Restarting Quiesce does not bring a database back, so liveness must not depend on the database. */
-@Tag("matrix")
-@Tag("ci")
 @DirtiesContext
 @SpringBootTest(
         classes = Quiesce.class,
@@ -37,6 +36,7 @@ import org.springframework.test.annotation.DirtiesContext;
             "camunda.bpm.job-execution.enabled=false"
         })
 @Import(TestDiagrams.class)
+@Tag(Part.PROGRAMS)
 class DatabaseAwayHealthIT {
 
     @LocalServerPort

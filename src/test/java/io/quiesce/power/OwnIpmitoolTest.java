@@ -30,12 +30,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real program on this host that answers as {@code ipmitool} did. */
-@Tag("slow")
 class OwnIpmitoolTest {
 
     private static final Duration PLENTY = Duration.ofSeconds(20);

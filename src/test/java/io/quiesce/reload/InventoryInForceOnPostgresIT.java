@@ -1,12 +1,13 @@
 package io.quiesce.reload;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 final class InventoryInForceOnPostgresIT extends InventoryInForceTest {
 
     @Override

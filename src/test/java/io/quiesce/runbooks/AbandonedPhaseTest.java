@@ -6,11 +6,9 @@ import io.quiesce.runbooks.folder.Shipped;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.BpmnError;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Abandoning a phase ends the runbook there. No later phase of the diagram runs. */
-@Tag("slow")
 class AbandonedPhaseTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("open-vstorage-shutdown"));

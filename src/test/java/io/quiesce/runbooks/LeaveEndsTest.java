@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.runbooks.folder.Shipped;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which path leads to which end of a leave, and whether the node was asked to leave on that path. */
-@Tag("slow")
 class LeaveEndsTest {
 
     private final DryRun run = new DryRun(Shipped.runbook("vxvm-clean-leave"))

@@ -6,13 +6,11 @@ import io.quiesce.runbooks.folder.Shipped;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.BpmnError;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A plan that was old when it was approved, and has changed since, is shown again before anything is done. */
-@Tag("slow")
 class OldPlanTest {
 
     private static DryRun of(String runbook) {

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.runbooks.folder.Shipped;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which path leads to which end of a runbook, and its steps. A run's outcome is the id of its end. */
-@Tag("slow")
 class RunbookEndsTest {
 
     private static DryRun of(String runbook) {

@@ -2,6 +2,7 @@ package io.quiesce.runs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.runs.overview.Overview;
@@ -77,8 +78,7 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(get("aude", "/").body()).doesNotContain("/start/", "/clusters/check");
     }
 
-    @Tag("matrix")
-    @Tag("ci")
+    @Tag(Part.POSTGRESQL)
     @Test
     default void frontPageListsTheLongestWaitsAndCountsTheRest() {
         String first = start("because");
@@ -153,8 +153,7 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(clusterHistory.endedRuns("ovs-lab", 5).get("ovs-lab")).contains(earlier);
     }
 
-    @Tag("matrix")
-    @Tag("ci")
+    @Tag(Part.POSTGRESQL)
     @Test
     default void laterRunsDoNotHideAStoppedServer() {
         String stop = finish(start("because", "ovs-lab/ovs-m1"));
@@ -245,8 +244,7 @@ interface FrontPageCases extends TidyUpRuns {
         assertThat(get("olga", "/start/tidy-up?cluster=ovs-lab").statusCode()).isEqualTo(400);
     }
 
-    @Tag("matrix")
-    @Tag("ci")
+    @Tag(Part.POSTGRESQL)
     @Test
     default void theQueriesOfTheFrontPageDoNotGrowWithTheRuns(@Autowired Overview overview) {
         int[] queries = new int[2];

@@ -1,9 +1,9 @@
 package io.quiesce.runs;
 
 import io.quiesce.OnPostgres;
+import io.quiesce.Part;
 import org.junit.jupiter.api.Tag;
 
 @OnPostgres
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.POSTGRESQL)
 final class RunsOnPostgresIT extends RunsIT {}

@@ -1,10 +1,13 @@
 package io.quiesce.schedule;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag(Part.POSTGRESQL)
 final class ScheduleTablesOnPostgresIT extends ScheduleTablesTest {
 
     @Override

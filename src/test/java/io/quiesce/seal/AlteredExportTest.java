@@ -2,6 +2,7 @@ package io.quiesce.seal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.seal.Alterations.Altered;
 import io.quiesce.seal.Auditor.Verdict;
 import io.quiesce.transcript.TestRows;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quiesce verify} and {@code verify.sh} with the real ssh-keygen, on an export of two engines. */
-@Tag("slow")
+@Tag(Part.PROGRAMS)
 class AlteredExportTest {
 
     private static final long SEED = Long.getLong("seal.seed", 39);
@@ -41,9 +42,7 @@ class AlteredExportTest {
     private String head;
 
     /** How many of the alterations also go through the script, which starts some thirty programs for each. */
-    int throughScript() {
-        return 2 * Alterations.Way.values().length;
-    }
+    private static final int THROUGH_SCRIPT = Integer.getInteger("seal.scripted", 2 * Alterations.Way.values().length);
 
     @BeforeEach
     void sealAndExport() throws IOException {
@@ -102,7 +101,7 @@ class AlteredExportTest {
             }
             Verdict ofZip = auditor.command(auditor.zip(altered.files()), "--signers", signers, "--head", head);
             assertFound(ofZip, altered, turn);
-            if (seen.size() - 1 <= throughScript()) {
+            if (seen.size() - 1 <= THROUGH_SCRIPT) {
                 Path folder = auditor.folder(altered.files());
                 assertFound(auditor.script(folder, signers, head), altered, turn);
                 assertThat(auditor.command(folder, "--signers", signers, "--head", head))

@@ -3,6 +3,7 @@ package io.quiesce.seal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.transcript.TestRows;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** Kills a process that does nothing but seal, on an H2 file. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class SealCrashIT {
 
     private static final int KILLS = 5;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import io.quiesce.InEngine;
+import io.quiesce.Part;
 import io.quiesce.runs.TidyUpRuns;
 import io.quiesce.runs.WithPages;
 import io.quiesce.seal.SealState.Verdict;
@@ -39,8 +40,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @InEngine
 @DirtiesContext
 @ExtendWith(OutputCaptureExtension.class)
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.PROGRAMS)
 class SealIT extends WithPages implements TidyUpRuns {
 
     private static final List<String> NOTICES = new CopyOnWriteArrayList<>();

@@ -1,5 +1,6 @@
 package io.quiesce.seal;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import io.quiesce.transcript.TestRows;
 import javax.sql.DataSource;
@@ -8,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 class SealerOnPostgresIT extends SealerTest {
 
     private static DataSource postgres;

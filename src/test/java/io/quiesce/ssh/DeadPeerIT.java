@@ -3,6 +3,7 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.command.Command;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runner notices a peer that goes silent without closing, long before the command's deadline. */
+@Tag(Part.SSH)
 final class DeadPeerIT {
 
     private static final Duration PATIENT = Duration.ofMinutes(3);
@@ -118,7 +120,6 @@ final class DeadPeerIT {
                 Duration.ofSeconds(40));
     }
 
-    @Tag("matrix")
     @Test
     void aSilentPeerIsNoticedWithinHalfAMinute() throws Exception {
         assertAllAreNoticed(SshSettings.DEFAULTS, Duration.ofSeconds(30));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.cli.Session;
 import java.io.File;
 import java.io.IOException;
@@ -30,8 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of a new team's first hour, against two OpenSSH servers behind a third. Each has keys of its own. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.SSH)
 class FirstHourIT {
 
     private static final Path TUTORIAL = Path.of("docs/tutorials/first-cluster.md");

@@ -2,6 +2,7 @@ package io.quiesce.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -11,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When nodes print endlessly, the runner keeps little output, and marks it if it is truncated. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.SSH)
 class FloodIT {
 
     private static final long MEBIBYTE = 1024 * 1024;

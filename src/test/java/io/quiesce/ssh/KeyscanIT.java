@@ -2,6 +2,7 @@ package io.quiesce.ssh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.cli.Session;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rarer cases of {@code inventory keyscan}. {@link FirstHourIT} has the usual ones. */
-@Tag("matrix")
+@Tag(Part.SSH)
 class KeyscanIT {
 
     @Test

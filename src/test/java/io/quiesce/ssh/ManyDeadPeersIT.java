@@ -3,6 +3,7 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.command.Command;
@@ -31,8 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many nodes are behind a black hole, and few can be connected to at the same time. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.SSH)
 final class ManyDeadPeersIT {
 
     private static final int DEAD = 40;

@@ -3,6 +3,7 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
@@ -45,8 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the runner contract against a real OpenSSH server, with common login shells and kinds of account. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.SSH)
 class OpenSshIT {
 
     private static final Duration PATIENT = Duration.ofSeconds(20);

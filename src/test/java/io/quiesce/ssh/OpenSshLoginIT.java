@@ -4,6 +4,7 @@ import static io.quiesce.ssh.OpenSshTools.publicHalf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.quiesce.Part;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
@@ -43,8 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * From an inventory and an ssh_config to a command on OpenSSH's own server, with its own ssh-keygen and ssh-agent. The
  * one server is also the jump hosts, under other accounts and names.
  */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.SSH)
 class OpenSshLoginIT extends InventoryFolder {
 
     private static final Target NODE = new Target("c", "n");

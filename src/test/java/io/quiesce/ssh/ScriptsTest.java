@@ -14,12 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the launch script in a real shell when something on the node goes wrong. */
-@Tag("slow")
 class ScriptsTest {
 
     /** Outlasts the expected waits. A script that wrongly waits for this act reports that it has ended. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.start.DebianMachine.Said;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,8 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An administrator does what the pages in {@code docs/how-to} say, on a Debian that has nothing of Quiesce yet. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.UPGRADE)
 class DebianPackageIT {
 
     private static final Duration START = Duration.ofMinutes(3);

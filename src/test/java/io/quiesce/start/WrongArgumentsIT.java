@@ -2,6 +2,7 @@ package io.quiesce.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,8 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The packaged jar, in an empty folder. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.PROGRAMS)
 class WrongArgumentsIT {
 
     @TempDir

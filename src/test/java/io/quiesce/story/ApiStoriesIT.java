@@ -25,12 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program works whole runs by the described API alone. */
-@Tag("matrix")
-@Tag("ci")
 class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String SHUTDOWN = "hosts-shutdown";

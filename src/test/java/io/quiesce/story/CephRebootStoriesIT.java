@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.steps.hosts.HostCode;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One host of Ceph is rebooted, or a batch of them. */
-@Tag("matrix")
 class CephRebootStoriesIT extends Story<ScriptedCeph> {
 
     private static final String RUNBOOK = "ceph-reboot-host";

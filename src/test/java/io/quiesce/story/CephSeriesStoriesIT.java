@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.series.TurnProgress;
 import io.quiesce.steps.series.SeriesCode;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling reboot of Ceph. The hosts ce-1 and ce-4 share a rack. */
-@Tag("matrix")
 class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
 
     private static final String RUNBOOK = "ceph-rolling-reboot";

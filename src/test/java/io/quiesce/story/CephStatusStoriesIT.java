@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.ClusterState;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of a Ceph cluster. */
-@Tag("matrix")
 class CephStatusStoriesIT extends StatusStory<ScriptedCeph> {
 
     CephStatusStoriesIT() {

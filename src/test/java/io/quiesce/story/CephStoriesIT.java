@@ -7,15 +7,12 @@ import io.quiesce.steps.hosts.HostCode;
 import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a Ceph run cannot continue by itself, people decide, and the run does exactly as they decided. */
-@Tag("matrix")
-@Tag("ci")
 class CephStoriesIT extends Story<ScriptedCeph> {
 
     private static final String SHUTDOWN = "ceph-shutdown";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.steps.support.StepFailureReason;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An editor adds checks to the runbooks of plain hosts. */
@@ -294,6 +296,7 @@ class CheckStoriesIT extends Story<ScriptedHosts> {
     }
 
     /** The plugins are Debian's monitoring-plugins-basic, and run on this machine. */
+    @Tag(Part.PROGRAMS)
     @Test
     void realMonitoringPluginsWorkUnchanged() throws IOException {
         assumeTrue(Files.isDirectory(PLUGINS) || "true".equals(System.getenv("CI")), "no monitoring plugins");

@@ -6,7 +6,6 @@ import io.quiesce.steps.hosts.HostCode;
 import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +20,6 @@ class HostsStoriesIT extends Story<ScriptedHosts> {
         super(ScriptedHosts::new);
     }
 
-    @Tag("matrix")
     @Test
     void hostsGoOffOnceAPersonAcceptsARebootAndTheNextPlanSaysWhichIsOff() {
         StoryRun run = start("hosts-shutdown", Map.of("leaveOut", "db-1"));

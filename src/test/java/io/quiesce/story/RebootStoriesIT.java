@@ -21,12 +21,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** One plain host is patched and rebooted. */
-@Tag("matrix")
 class RebootStoriesIT extends Story<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-reboot-host";

@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** An editor draws the shared reboot into a runbook of a stack that must release its node first. */
-@Tag("matrix")
 class RebootVetoStoriesIT extends Story<ScriptedVxvm> {
 
     RebootVetoStoriesIT() {

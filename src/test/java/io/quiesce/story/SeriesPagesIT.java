@@ -3,6 +3,7 @@ package io.quiesce.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.runs.Queries;
 import io.quiesce.runs.live.RunReader;
 import io.quiesce.runs.overview.LongestWaits;
@@ -29,7 +30,6 @@ import org.openqa.selenium.Keys;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** What the pages and routes show of a rolling reboot of two plain hosts. */
-@Tag("matrix")
 class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";
@@ -197,6 +197,7 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
         assertThat(post("operator", run, "remaining", Map.of()).status()).isEqualTo(409);
     }
 
+    @Tag(Part.BROWSER)
     @Test
     void anOperatorSteersASeriesByKeyboard(@TempDir Path folder) throws IOException {
         OurPages pages = new OurPages(browser);

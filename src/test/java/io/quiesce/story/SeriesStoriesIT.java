@@ -26,12 +26,10 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A rolling reboot of two plain hosts. */
-@Tag("matrix")
 class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";

@@ -12,22 +12,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
+import org.camunda.bpm.engine.runtime.ProcessInstance;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Reads what the diagrams of a run do on hosts. A deployment never changes, so its files are read once. Thread-safe. */
 @Component
 public final class DeployedDiagram {
 
-    private final JdbcClient jdbc;
+    private final ObjectProvider<RuntimeService> runtime;
     private final ObjectProvider<RepositoryService> repository;
     private final StepCatalogue steps;
     private final Map<String, Drawn> read = new ConcurrentHashMap<>();
 
-    DeployedDiagram(JdbcClient jdbc, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
-        this.jdbc = jdbc;
+    DeployedDiagram(
+            ObjectProvider<RuntimeService> runtime, ObjectProvider<RepositoryService> repository, StepCatalogue steps) {
+        this.runtime = runtime;
         this.repository = repository;
         this.steps = steps;
     }
@@ -65,11 +67,8 @@ public final class DeployedDiagram {
 
     /** Returns the id of a run's process definition; empty if the run is not active. */
     Optional<String> definitionOf(String runId) {
-        // asked before each command; the engine's own query takes far longer to build than to run
-        return jdbc.sql("select proc_def_id_ from act_ru_execution where id_ = ? and parent_id_ is null")
-                .param(runId)
-                .query(String.class)
-                .optional();
+        var query = runtime.getObject().createProcessInstanceQuery().processInstanceId(runId);
+        return Optional.ofNullable(query.singleResult()).map(ProcessInstance::getProcessDefinitionId);
     }
 
     /** Returns the files that were deployed with a process definition, by their names. */

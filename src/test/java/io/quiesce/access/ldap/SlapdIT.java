@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
+import io.quiesce.Part;
 import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
 import java.io.IOException;
@@ -31,8 +32,8 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
 /** A person logs in with a real browser against Debian's slapd, which {@code .ci/slapd} unpacks. */
-@Tag("matrix")
 @TestPropertySource(properties = "spring.datasource.url=jdbc:h2:mem:slapd")
+@Tag(Part.DIRECTORIES)
 class SlapdIT extends WithDirectory {
 
     private static final Path PROGRAMS = Path.of("target/slapd").toAbsolutePath();

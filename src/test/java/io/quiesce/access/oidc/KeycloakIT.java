@@ -3,6 +3,7 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.api.Routes;
 import io.quiesce.runbooks.TestDiagrams;
@@ -38,7 +39,6 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
 /** A person logs in with a real browser against a real Keycloak, which accepts each refresh token only once. */
-@Tag("matrix")
 @SpringBootTest(
         classes = Quiesce.class,
         webEnvironment = WebEnvironment.DEFINED_PORT,
@@ -56,6 +56,7 @@ import org.springframework.test.context.DynamicPropertySource;
         })
 @Import(TestDiagrams.class)
 @DirtiesContext
+@Tag(Part.DIRECTORIES)
 class KeycloakIT {
 
     private static final int PORT = Keycloak.freePort();

@@ -1,5 +1,6 @@
 package io.quiesce.access.oidc;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 final class RefreshTokensOnPostgresIT extends RefreshTokensTest {
 
     @Override

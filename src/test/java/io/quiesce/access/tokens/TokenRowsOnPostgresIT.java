@@ -1,5 +1,6 @@
 package io.quiesce.access.tokens;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,8 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.POSTGRESQL)
 final class TokenRowsOnPostgresIT extends TokenRowsTest {
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.cli.inventory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.cli.Session;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabOptions;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code check --connect} against Redfish BMCs that answer. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class CheckInTheLabIT {
 
     @Test

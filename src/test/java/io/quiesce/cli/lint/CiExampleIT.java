@@ -2,6 +2,7 @@ package io.quiesce.cli.lint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** Runs the manual's CI job with the packaged jar, in a repository without keys or secrets. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.PROGRAMS)
 class CiExampleIT {
 
     @TempDir

@@ -6,6 +6,7 @@ import static io.quiesce.api.RunStatus.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.quiesce.Part;
 import io.quiesce.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,8 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a real terminal shows. Each test starts a JVM. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.PROGRAMS)
 class OnATerminalIT {
 
     private ScriptedServer server;

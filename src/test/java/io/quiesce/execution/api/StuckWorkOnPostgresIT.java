@@ -1,8 +1,9 @@
 package io.quiesce.execution.api;
 
 import io.quiesce.OnPostgres;
+import io.quiesce.Part;
 import org.junit.jupiter.api.Tag;
 
-@Tag("matrix")
 @OnPostgres
+@Tag(Part.POSTGRESQL)
 final class StuckWorkOnPostgresIT extends StuckWorkIT {}

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.Part;
 import io.quiesce.lab.Lab;
 import io.quiesce.lab.LabNode;
 import io.quiesce.lab.LabOptions;
-import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.state.RedfishClient;
 import io.quiesce.lab.state.RedfishClient.Answer;
 import io.quiesce.lab.state.StateFile;
@@ -29,12 +29,12 @@ import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the lab's management controllers as an ordinary client, with the access data from the inventory. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class ControllerIT {
 
     private static final String SESSIONS = "/redfish/v1/SessionService/Sessions";

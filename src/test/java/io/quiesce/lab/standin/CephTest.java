@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pretended Ceph answers like the real one. Its state depends on the daemons that run on its hosts. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class CephTest {
 
     /** Maps the hosts of the recording to lab hosts. */

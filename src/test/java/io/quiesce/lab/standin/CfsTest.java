@@ -2,6 +2,7 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.vxvm.cluster.CfsNode;
@@ -10,10 +11,12 @@ import io.quiesce.vxvm.probes.MemberProbe;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cluster file systems: who has them mounted, who uses them, and what keeps them from being unmounted. */
+@Tag(Part.LAB)
 class CfsTest {
 
     @TempDir

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of the later era: configuration in a store, URLs for files, and a model that needs a master (field notes 0, 1.2, 3.1, 3.3). */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class ConfigStoreTest {
 
     private static final String NO_MASTER = "Could not determine the Arakoon master node";

@@ -3,15 +3,15 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests membership, the master role, leaving and rejoining. Output formats follow the reference vxvm.md. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class CvmTest {
 
     @TempDir

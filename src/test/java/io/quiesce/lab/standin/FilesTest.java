@@ -3,20 +3,20 @@ package io.quiesce.lab.standin;
 import static io.quiesce.lab.standin.PretendedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file programs see the node's own tree, and nothing else of the machine. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class FilesTest {
 
     @TempDir

@@ -2,14 +2,14 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node lists the packages of its kind, and reports a missing package as the real program does. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class PackagesTest {
 
     private static final String QUERY = "dpkg-query -W -f '${Package} ${Version}\\n' ";

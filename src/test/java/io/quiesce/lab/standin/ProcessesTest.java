@@ -2,14 +2,14 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ps and kill see this node's processes and no others. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class ProcessesTest {
 
     @TempDir

@@ -3,15 +3,15 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests recovery and rejoining after a node goes down without a clean leave (vxvm.md 1.2, 1.6, 2.7). */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class RecoveryTest {
 
     private static final String STATES =

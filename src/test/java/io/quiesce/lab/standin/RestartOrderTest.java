@@ -3,17 +3,17 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The boot order of the masters decides which services return (field notes 5.3, 6.3; the procedure is naive). */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class RestartOrderTest {
 
     /** Longer than a broker waits on upstart, and longer than a watcher or a volumedriver needs. */

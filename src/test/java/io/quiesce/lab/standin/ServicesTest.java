@@ -6,19 +6,19 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks the lab's service managers, RabbitMQ, Arakoon and {@code ovs} command. The expected answers come from recorded
  * outputs and from the field notes 1.3, 3.3, 6.1, 6.2 and 6.4.
  */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class ServicesTest {
 
     private static final String OFF = "{\"power\": \"off\", \"goingDownAt\": null, \"tailSeconds\": 3}";

@@ -3,16 +3,16 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how VCS handles its groups, and where it fails. Output formats follow vxvm.md 2.9 and 3. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class VcsTest {
 
     @TempDir

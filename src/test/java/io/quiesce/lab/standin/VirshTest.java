@@ -4,15 +4,15 @@ import static io.quiesce.lab.standin.PretendedCluster.recorded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** virsh against what libvirt 9.0.0 was recorded to say, and against the field notes for 1.2.2. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class VirshTest {
 
     @TempDir

@@ -3,17 +3,17 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The volumedriver's client against the field notes 2.1 to 2.3. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class VolumedriverClientTest {
 
     private static final String CONFIG = "/opt/OpenvStorage/config/storagedriver/storagedriver/vpool1.json";

@@ -2,15 +2,15 @@ package io.quiesce.lab.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.lab.WhenTheLabChanges;
+import io.quiesce.Part;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A vPool that is mounted, not mounted, hung and stale, and what the procedure's test leaves behind on each (field notes 5.3, 5.4). */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class VpoolTest {
 
     private static final String WRITE_PROBES =

@@ -5,20 +5,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.Part;
 import io.quiesce.command.Target;
-import io.quiesce.lab.WhenTheLabChanges;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.volumes.Holder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the symptoms of each VxVM fault. Faults of mounts, groups and crashes are tested with those subjects. */
-@ExtendWith(WhenTheLabChanges.class)
+@Tag(Part.LAB)
 class VxFaultsTest {
 
     @TempDir

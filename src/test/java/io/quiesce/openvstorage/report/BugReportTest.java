@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BugReportTest {
@@ -171,7 +170,6 @@ class BugReportTest {
                 .doesNotContain("Not attached");
     }
 
-    @Tag("slow")
     @Test
     void fitsIntoAnIssueWhateverTheSizeOfTheCluster() {
         List<BugReportHost> hosts = new ArrayList<>();

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quiesce.Part;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
 import io.quiesce.command.PretendedHost;
@@ -43,7 +44,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the real probe script with the local Python, against a fake volumedriver client. */
-@Tag("slow")
 class VolumesTest {
 
     private static final Target N1 = new Target("ovs", "n1");
@@ -112,6 +112,7 @@ class VolumesTest {
     }
 
     /** Python 2 reads ahead, unlike Python 3. Its strings are bytes and may be cut within a character. */
+    @Tag(Part.PROGRAMS)
     @Test
     void answersUnderThePythonOfTheNodesToo() {
         assumeThat(python2()).isPresent();

@@ -6,7 +6,6 @@ import io.quiesce.runbooks.DryRun;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A user's edited copy of a runbook of the previous release still works with the current phases and forms. The test
  * resources hold the diagrams of that release, without their layout.
  */
-@Tag("slow")
 class EarlierRunbooksTest {
 
     static Stream<String> runbooks() {

@@ -1,8 +1,9 @@
 package io.quiesce.runbooks.refusals;
 
 import io.quiesce.OnPostgres;
+import io.quiesce.Part;
 import org.junit.jupiter.api.Tag;
 
-@Tag("matrix")
 @OnPostgres
+@Tag(Part.POSTGRESQL)
 final class LateAnswerOnPostgresIT extends LateAnswerIT {}

@@ -9,11 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each harmful edit of a shipped diagram is refused at the deployment, or an act stops it by itself. */
-@Tag("slow")
 class HarmfulEditsTest {
 
     private static final String ONLY_TOLD =

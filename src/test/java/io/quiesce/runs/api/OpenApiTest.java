@@ -11,12 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.ReflectionUtils;
 
 /** Holds {@code openapi.json} to the controllers. {@code -Dopenapi=write} writes it anew. */
-@Tag("slow")
 class OpenApiTest {
 
     private static final Path FILE = Path.of("src/main/resources/io/quiesce/api/openapi.json");

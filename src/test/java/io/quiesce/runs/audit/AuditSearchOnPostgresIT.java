@@ -1,5 +1,6 @@
 package io.quiesce.runs.audit;
 
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import io.quiesce.transcript.TestRows;
 import javax.sql.DataSource;
@@ -7,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-@Tag("matrix")
+@Tag(Part.POSTGRESQL)
 class AuditSearchOnPostgresIT extends AuditSearchTest {
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.InEngine;
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** The question of a run is read, answered, withdrawn and taken over in a real browser. */
 @InEngine
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class AskedInBrowserIT {
 
     private static final String PASSWORD = "lab";

@@ -3,6 +3,7 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.Postgres;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditInMemory;
@@ -26,8 +27,7 @@ import org.openqa.selenium.Keys;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** An auditor uses the audit log in a real browser. PostgreSQL lets the test write beside the engine. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class AuditPageIT {
 
     private static final By SEAL = By.id("seal");

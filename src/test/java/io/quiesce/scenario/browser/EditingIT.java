@@ -3,6 +3,7 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.command.ScriptDelivery;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
@@ -25,8 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows {@code docs/tutorials/first-runbook.md}. Edits, field values and expected answers come from there. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class EditingIT extends DrawnScenarioIT {
 
     private final Story story = Story.read();

@@ -2,6 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.engines.Forked;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,8 +22,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.chromium.ChromiumNetworkConditions;
 
 /** The front page tells an editor why a runbook was refused. Runs in a real browser. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class FrontPageIT {
 
     private static final By REFUSED = By.cssSelector("[aria-labelledby=refused-title]");

@@ -2,6 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.hosts.DrawnScenarioIT;
 import io.quiesce.steps.support.ApplicationCode;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 
 /** An approver sees the stored plan and the edits of a runbook in a real browser, whichever form the task has. */
-@Tag("matrix")
+@Tag(Part.BROWSER)
 class PlanInBrowserIT extends DrawnScenarioIT {
 
     private static final String COMMAND = "echo '<b>" + "long ".repeat(150) + "</b>' > note";

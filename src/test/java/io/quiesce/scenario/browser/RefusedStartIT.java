@@ -2,6 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.engines.Forked;
 import io.quiesce.scenario.engines.LeftBehind;
 import java.io.IOException;
@@ -14,8 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An unusable configuration stops the application's start with a plain message and no stack trace. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class RefusedStartIT {
 
     private static final Path INVENTORY =

@@ -2,6 +2,7 @@ package io.quiesce.scenario.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -20,6 +21,7 @@ import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** People watch a run and look back at it, in a real browser. */
+@Tag(Part.BROWSER)
 class RunPageIT extends ScenarioIT {
 
     @RegisterExtension
@@ -54,7 +56,6 @@ class RunPageIT extends ScenarioIT {
         assertThat(shown).isEqualTo(33L);
     }
 
-    @Tag("matrix")
     @Test
     void aBugReportIsOfferedOnThePageAndNamedInTheRecord() throws IOException, NoSuchAlgorithmException {
         hosts.fault("ovs-e2", "unreachable", Map.of());
@@ -81,7 +82,6 @@ class RunPageIT extends ScenarioIT {
         Axe.findsNothingSerious(browser.driver());
     }
 
-    @Tag("matrix")
     @Test
     void cockpitShowsWhatARunHasSent() {
         Run run = start(SHUTDOWN);
@@ -102,8 +102,6 @@ class RunPageIT extends ScenarioIT {
         pages.sees(asked, "What Quiesce asks of the volumedrivers");
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @Test
     void oneLoginAndOneBarServeAllApplications() {
         By current = By.cssSelector(".q-top [aria-current]");

@@ -3,6 +3,7 @@ package io.quiesce.scenario.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.scenario.Desk;
@@ -17,8 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.By;
 
 /** An operator stops a server with nothing but a browser, and an auditor watches in another. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.BROWSER)
 class TasklistIT extends ScenarioIT {
 
     private static final String FROZEN = "frozen-flush";

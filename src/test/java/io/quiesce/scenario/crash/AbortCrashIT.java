@@ -3,6 +3,7 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Stacks;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.inventory.yaml.InventoryFile;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The engine dies before it kills the processes of a stopped run. The next engine kills them within seconds. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class AbortCrashIT {
 
     private static final Logger log = LoggerFactory.getLogger(AbortCrashIT.class);
@@ -65,7 +66,6 @@ class AbortCrashIT {
         isEndedByTheNextEngine(Door.COCKPIT);
     }
 
-    @Tag("crash")
     @ParameterizedTest
     @EnumSource(
             names = {"COCKPIT"},

@@ -3,6 +3,7 @@ package io.quiesce.scenario.crash;
 import static io.quiesce.scenario.crash.CrashResults.UNHARMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.crash.CrashResults.Line;
 import io.quiesce.scenario.crash.CrashScenario.Plan;
 import io.quiesce.scenario.crash.CrashScenario.Store;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.TestFactory;
  * Compares the effects on the hosts with those of an unharmed engine. This takes hours; {@code mvn -Pcrash verify}
  * resumes where it stopped. {@code -Dvoyages=REGEX} selects voyages by name.
  */
-@Tag("crash")
+@Tag(Part.CRASH)
 class CrashMatrixIT {
 
     private static final int MAX_REPEATS = 3;

@@ -2,6 +2,7 @@ package io.quiesce.scenario.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.crash.CrashScenario.Plan;
 import io.quiesce.scenario.crash.CrashScenario.Result;
 import io.quiesce.scenario.crash.CrashScenario.Store;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A slice of {@link CrashMatrixIT}: in one runbook, the engine is killed when a host has answered an act. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class CrashSliceIT {
 
     private static final String RUNBOOK = "open-vstorage-stop-server/";
@@ -36,7 +37,6 @@ class CrashSliceIT {
         }
     }
 
-    @Tag("ci")
     @Test
     void anEngineThatIsKilledWhenAServerGoesOffPowersItOffOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, Set.of(POWERING_OFF), false);
@@ -47,7 +47,6 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
-    @Tag("crash")
     @Test
     void anEngineThatIsKilledAtEachActOfARunDoesEachOnce() {
         Result result = resultOfKilling(Journey.STOP_SERVER, ACTING, false);
@@ -58,7 +57,6 @@ class CrashSliceIT {
         assertThat(result.effects().values()).as("each effect once").containsOnly(1L);
     }
 
-    @Tag("crash")
     @Test
     void anEngineThatIsKilledAtTheChangesOfCephAndPlainHostsMakesEachOnce() {
         Set<String> changing = Set.of(
@@ -77,7 +75,6 @@ class CrashSliceIT {
         }
     }
 
-    @Tag("crash")
     @Test
     void anEngineThatIsKilledAtThePatchAndAtTheRebootDoesEachOnce() {
         Set<String> changing = Set.of(
@@ -96,14 +93,12 @@ class CrashSliceIT {
     }
 
     /** Proves that the check can fail. After the kill, a machine that ignores requests looks as if never asked. */
-    @Tag("crash")
     @Test
     void withoutTheGuardOfLaunchesAnActIsDoneTwiceAndThatIsSeen() {
         assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), true).effects())
                 .containsEntry("ovs-e1: vm shutdown asked web01", 2L);
     }
 
-    @Tag("crash")
     @Test
     void withTheGuardTheSameActIsDoneOnce() {
         assertThat(resultOfKilling(Journey.DEAF_MACHINES, Set.of(ASKING), false).effects())

@@ -3,6 +3,7 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.OwnProcesses;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine is killed just after it asked a node to leave. The next engine must not ask again. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class LeaveCrashIT {
 
     @TempDir

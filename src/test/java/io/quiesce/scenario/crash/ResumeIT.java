@@ -3,6 +3,7 @@ package io.quiesce.scenario.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.command.Output;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;
@@ -26,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An engine that was killed and is started again goes on within seconds, with its step and with its job. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class ResumeIT {
 
     private static final Logger log = LoggerFactory.getLogger(ResumeIT.class);
@@ -88,7 +89,6 @@ class ResumeIT {
     }
 
     /** Proves that the check can fail. Without the take-back, the job waits ten minutes for its lock to expire. */
-    @Tag("crash")
     @Test
     void withoutTheTakeBackTheRunStandsStill() {
         killedInTheStep();

@@ -2,6 +2,7 @@ package io.quiesce.scenario.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.crash.CrashScenario.Plan;
 import io.quiesce.scenario.crash.CrashScenario.Result;
 import io.quiesce.scenario.crash.CrashScenario.Store;
@@ -19,8 +20,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * Engines are killed during a rolling reboot. Each host is still patched and rebooted exactly once, and never two at a
  * time. Each kill costs the start of an engine, so the steps that both hosts have are killed for the first one only.
  */
-@Tag("matrix")
-@Tag("crash")
+@Tag(Part.CRASH)
 class SeriesCrashIT {
 
     private static final String RUNBOOK = "hosts-rolling-reboot";

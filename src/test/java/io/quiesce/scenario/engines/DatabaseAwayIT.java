@@ -4,6 +4,7 @@ import static io.quiesce.scenario.ScenarioIT.SHUTDOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.scenario.Desk;
@@ -28,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The connection of an engine to its database is lost in the middle of a run, and comes back. */
-@Tag("matrix")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag(Part.CRASH)
 class DatabaseAwayIT {
 
     /** Commands that were already sent may still finish, and a sweep every 10 s removes the directories of ended ones. */

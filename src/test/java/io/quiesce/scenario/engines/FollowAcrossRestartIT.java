@@ -2,6 +2,7 @@ package io.quiesce.scenario.engines;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.cli.Terminal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server is killed during a rolling reboot, and the person at the terminal has nothing to do. */
-@Tag("matrix")
+@Tag(Part.CRASH)
 class FollowAcrossRestartIT {
 
     @TempDir

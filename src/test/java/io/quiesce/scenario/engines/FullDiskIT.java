@@ -3,6 +3,7 @@ package io.quiesce.scenario.engines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The database's disk fills up during a run, and later has room again. A file size limit on the engine's process
  * simulates this, so the test needs no disk of its own.
  */
-@Tag("matrix")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "prlimit is Linux's")
+@Tag(Part.CRASH)
 class FullDiskIT {
 
     private static final Duration TIME = Duration.ofSeconds(10);

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.notifications.channels.WebhookReceiver;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.OwnProcesses;
@@ -31,8 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plants secrets, has a host print them, kills the engine in between, and searches all that is left. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.LAB)
 class SecretsIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

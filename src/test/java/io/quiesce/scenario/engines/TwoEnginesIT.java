@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Promised;
 import io.quiesce.scenario.Run;
@@ -29,9 +30,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two engines, each a process, on one PostgreSQL: whatever happens to one of them, each run is done once. */
-@Tag("matrix")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
+@Tag(Part.CRASH)
 class TwoEnginesIT {
 
     private static final Duration TAKEN_OVER_WITHIN = Promised.withinSeconds(15);

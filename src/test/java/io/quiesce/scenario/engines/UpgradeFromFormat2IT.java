@@ -8,6 +8,7 @@ import static io.quiesce.scenario.engines.Upgrade.SYSTEMD;
 import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs that commit 5995c45a left at a plan, at Confirm force and in a wait go on to their ends. */
-@Tag("matrix")
+@Tag(Part.UPGRADE)
 class UpgradeFromFormat2IT {
 
     @TempDir

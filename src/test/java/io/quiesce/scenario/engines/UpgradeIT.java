@@ -8,6 +8,7 @@ import static io.quiesce.scenario.engines.Upgrade.VX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The jar is replaced while runs wait for a person. The current engine continues the runs of commit 156406e. */
-@Tag("matrix")
+@Tag(Part.UPGRADE)
 class UpgradeIT {
 
     @TempDir

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import java.time.Duration;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.springframework.test.context.TestPropertySource;
  * A shutdown is aborted after each of its changes. Its page then agrees with the lab, and its button brings the cluster
  * back. The checks and waits between two changes leave the hosts as they are.
  */
-@Tag("matrix")
 @TestPropertySource(
         properties = {
             "spring.datasource.url=jdbc:h2:mem:aborted-ceph;DB_CLOSE_DELAY=-1",
@@ -33,6 +33,7 @@ import org.springframework.test.context.TestPropertySource;
         })
 // no other class uses this application, which would go on polling
 @DirtiesContext
+@Tag(Part.LAB)
 class AbortedCephShutdownIT extends CephScenarioIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A Ceph cluster goes down and comes back by diagrams and scripts alone. */
+@Tag(Part.LAB)
 class CephIT extends CephScenarioIT {
 
     @Test
@@ -33,7 +35,6 @@ class CephIT extends CephScenarioIT {
         assertWhole();
     }
 
-    @Tag("matrix")
     @Test
     void theSecondOfThreeMonitorsIsBlockedAndItsRemedyStartsTheFirst() {
         hosts.fault("ce-1", "full-domain-name", Map.of());
@@ -63,7 +64,6 @@ class CephIT extends CephScenarioIT {
         assertWhole();
     }
 
-    @Tag("matrix")
     @Test
     void aShutdownWaitsForAClientAndTheRestartKeepsAFlagAndADeadOsd() {
         hosts.fault("ce-4", "osd-dead", Map.of());
@@ -87,7 +87,6 @@ class CephIT extends CephScenarioIT {
         awaitOutput("ce-2", "ceph mds stat", "5 up:active");
     }
 
-    @Tag("matrix")
     @Test
     void aMonitorHostThatStaysOffIsAskedAboutOnce() {
         assertEnd(approved("ceph-shutdown", WHOLE), "End_ClusterIsOff");
@@ -101,7 +100,6 @@ class CephIT extends CephScenarioIT {
         awaitOutput("ce-2", "rbd status vms/ledger", "watcher=10.79.0.15");
     }
 
-    @Tag("matrix")
     @Test
     void copiesOfTheReleasedRunbooksWorkWithThePhasesOfToday() throws IOException {
         assertEnd(approved(releasedCopy("ceph-stop-host"), of("ce-4")), "End_HostIsOff");

@@ -2,13 +2,13 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scripts of a rolling reboot work on the lab's Ceph cluster. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.LAB)
 class CephRebootIT extends CephScenarioIT {
 
     /** The hosts ce-1 and ce-4 share a rack, and the active manager is on ce-1. */

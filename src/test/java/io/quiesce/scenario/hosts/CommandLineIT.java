@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.cli.Exit;
 import io.quiesce.cli.Screen;
 import io.quiesce.cli.Session;
@@ -22,9 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The command line works the lab's server. */
-@Tag("matrix")
-@Tag("ci")
 @Timeout(300)
+@Tag(Part.PROGRAMS)
 class CommandLineIT extends ScenarioIT {
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import java.io.IOException;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shipped phase <i>Run command, ask if it fails</i>, with a real shell and real job directories. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class CommandPhasesIT extends DrawnScenarioIT {
 
     private static final String BACKUP =

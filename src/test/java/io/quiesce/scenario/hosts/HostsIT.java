@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.hosts.IdentityCode;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
@@ -11,9 +12,11 @@ import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.support.ApplicationCode;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plain hosts go down and come back, with the application that runs on them. */
+@Tag(Part.LAB)
 class HostsIT extends ScenarioIT {
 
     private static final Map<String, Object> ALL = Map.of("cluster", "hosts-lab", "reason", "power work");

@@ -3,6 +3,7 @@ package io.quiesce.scenario.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.hosts.Reboot;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plain host of the lab is patched and rebooted, with real shells and connections. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class RebootIT extends ScenarioIT {
 
     private static final String RUNBOOK = "hosts-reboot-host";
@@ -31,7 +32,6 @@ class RebootIT extends ScenarioIT {
         assertThat(run.end()).as(String.join("\n", notes(run))).isEqualTo("End_HostIsBack");
     }
 
-    @Tag("ci")
     @Test
     void aHostIsPatchedAndBootsItsNewKernelOnce() {
         Run run = start(RUNBOOK, Run.with(Run.with(DB_1, "patch", true), "onlyIfNeeded", true));

@@ -2,6 +2,7 @@ package io.quiesce.scenario.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.time.OffsetDateTime;
@@ -10,8 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The plain hosts of the lab are patched and rebooted in turn, in real time. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.LAB)
 class RollingRebootIT extends ScenarioIT {
 
     @Override

@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A run is aborted or deleted while its commands are running: nothing is half done, and the cluster is free again. */
+@Tag(Part.LAB)
 class AbortAndDeletionIT extends ScenarioIT {
 
     private Run runInTheFlush() {
@@ -36,8 +38,6 @@ class AbortAndDeletionIT extends ScenarioIT {
         assertThat(run.abort("operator", "once more").status()).isEqualTo(409);
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @Test
     void anAbortCleansUpDuringThePreflightChecks() {
         aborts(start(SHUTDOWN));
@@ -56,8 +56,6 @@ class AbortAndDeletionIT extends ScenarioIT {
         assertNothingRunsAnyMore(run);
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @Test
     void aDeletionCleansUpDuringThePreflightChecks() {
         Run run = start(SHUTDOWN);

@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Promised;
@@ -28,8 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** However a run is stopped, its processes on the hosts end within seconds, or the record names the host. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.LAB)
 class AbortOnHostsIT extends ScenarioIT {
 
     private static final Logger log = LoggerFactory.getLogger(AbortOnHostsIT.class);

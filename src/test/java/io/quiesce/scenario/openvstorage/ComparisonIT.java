@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.basics.Json;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.execution.api.Outcome;
@@ -32,7 +33,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /** Compares the live state of the hosts with the record from before a shutdown. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class ComparisonIT extends ScenarioIT {
 
     private static final String EARLIER = "an-earlier-run";

@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.Wire;
 import io.quiesce.Wire.Trouble;
 import io.quiesce.scenario.Desk;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A cluster of 200 nodes falls into a black hole; an engine works on it, and on another one. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class DeadClusterIT {
 
     private static final int NODES = 200;

@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts.Effect;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.browser.Axe;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 
 /** Shuts an environment down and restarts it, then checks the effects on the hosts and the run pages. */
+@Tag(Part.BROWSER)
 class DownAndBackIT extends SharedRunIT {
 
     @RegisterExtension

@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.vxvm.VxScenarioIT;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deleting a run past its point of no return kills none of its commands and keeps its lease. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class EffectUnknownIT extends VxScenarioIT {
 
     private static final Map<String, Object> SEEN = Map.of("reason", "vx-4 has left, as all members say");

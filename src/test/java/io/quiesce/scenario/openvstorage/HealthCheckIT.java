@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The health check starts stopped services in order, asks about those that stay down, and leaves vPools clean. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class HealthCheckIT extends ScenarioIT {
 
     private static final Map<String, Object> CHECK =
@@ -45,7 +46,6 @@ class HealthCheckIT extends ScenarioIT {
                 .toList();
     }
 
-    @Tag("slice")
     @Test
     void startsAgainOnlyWhatIsDown() {
         byHand("ovs-m2", "service memcached stop; service nginx stop");

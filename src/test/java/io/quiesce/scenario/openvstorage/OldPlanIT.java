@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** A person approves a plan that has grown old. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class OldPlanIT extends ScenarioIT {
 
     @Autowired

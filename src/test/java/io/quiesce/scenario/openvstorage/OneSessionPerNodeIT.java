@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.Stacks;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Reading;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A health check sends all commands for a node over one session. {@code HealthCheckBench} measures the time. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class OneSessionPerNodeIT {
 
     @TempDir

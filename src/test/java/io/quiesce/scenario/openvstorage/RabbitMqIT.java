@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quiesce.Part;
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.FanOut;
@@ -50,7 +51,7 @@ import org.springframework.beans.factory.annotation.Value;
  * What depends on the commands and the timing of RabbitMQ; the decisions are in {@code RabbitMqStoriesIT}. One cluster
  * has 3.2.4, whose brokers wait once; the other 3.10, whose brokers wait ten times.
  */
-@Tag("matrix")
+@Tag(Part.LAB)
 class RabbitMqIT extends ScenarioIT {
 
     private static final String SYSTEMD = "ovs-lab-systemd";

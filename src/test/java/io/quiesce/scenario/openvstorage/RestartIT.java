@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The restart of an early release, whose brokers give up when they boot in the wrong order. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class RestartIT extends ScenarioIT {
 
     private static final String SHUT_DOWN = "open-vstorage-shutdown";

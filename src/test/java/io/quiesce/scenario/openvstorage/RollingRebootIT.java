@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -10,11 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes of Open vStorage are patched and rebooted in the lab, with real shells and connections. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class RollingRebootIT extends ScenarioIT {
 
     /** The extra node ovs-e2 runs systemd, and the master ovs-m2 upstart. */
-    @Tag("ci")
     @Test
     void oneApprovalPatchesAnExtraNodeAndThenAMaster() {
         Run run = start(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The variations of a shutdown that depend on real connections, real time or real logins. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class ShutdownIT extends ScenarioIT {
 
     @Test
@@ -48,7 +49,6 @@ class ShutdownIT extends ScenarioIT {
                 .single();
     }
 
-    @Tag("ci")
     @Test
     void proceedsWithoutTheRestOfAFlushOnlyWithASecondPerson() {
         hosts.fault("ovs-m2", "frozen-flush", Map.of());
@@ -102,7 +102,6 @@ class ShutdownIT extends ScenarioIT {
                 .doesNotHaveDuplicates();
     }
 
-    @Tag("ci")
     @Test
     void sendsNothingToANodeWithAnotherHostKeyAndDoesNotGoOn() {
         hosts.fault("ovs-m3", "host-key-changed", Map.of());

@@ -3,6 +3,7 @@ package io.quiesce.scenario.openvstorage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.vms.DomainState;
 import io.quiesce.openvstorage.vms.MachineStart;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The script that starts a guest, in a real shell. The decisions are in {@code RestartStoriesIT}. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class StartMachinesIT extends ScenarioIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -2,6 +2,7 @@ package io.quiesce.scenario.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server is stopped only if the live state of the hosts shows that the cluster keeps its quorum. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class StopServerIT extends ScenarioIT {
 
     private static final String STOP = "open-vstorage-stop-server";
@@ -33,7 +34,6 @@ class StopServerIT extends ScenarioIT {
         return hosts.objectsOf("vm stopped");
     }
 
-    @Tag("ci")
     @Test
     void stopsOneOfThreeMastersAndRefusesTheSecond() {
         Run first = approvedRun("ovs-m3");
@@ -49,7 +49,6 @@ class StopServerIT extends ScenarioIT {
         assertThat(stoppedMachines()).as("nothing was touched").doesNotContain("mail01");
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

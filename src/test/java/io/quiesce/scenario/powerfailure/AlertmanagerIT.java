@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.Runs;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
@@ -26,8 +27,6 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
 /** Sends the alerts of a power failure to the real Alertmanager, which demands a login. */
-@Tag("matrix")
-@Tag("ci")
 @DirtiesContext
 @TestPropertySource(
         properties = {
@@ -35,6 +34,7 @@ import org.springframework.test.context.TestPropertySource;
             "quiesce.lab-directory=${labDirectory:target/lab-it}-alertmanager",
             "quiesce.notices.groups.operator.webhook-form=alertmanager"
         })
+@Tag(Part.PROGRAMS)
 class AlertmanagerIT extends PowerScenarioIT {
 
     private static final int PORT = Unpacked.freePort();

@@ -2,6 +2,7 @@ package io.quiesce.scenario.powerfailure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
 import java.nio.file.Path;
@@ -11,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows {@code docs/how-to/power-failure.md} with the real Network UPS Tools. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.PROGRAMS)
 class NutIT extends PowerScenarioIT {
 
     private static final int FULL = 3600;

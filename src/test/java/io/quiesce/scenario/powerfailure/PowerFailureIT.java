@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.basics.Json;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.LabHosts;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The power fails, and nobody is there to answer. */
+@Tag(Part.PROGRAMS)
 class PowerFailureIT extends PowerScenarioIT {
 
     @TempDir
@@ -55,8 +57,6 @@ class PowerFailureIT extends PowerScenarioIT {
         run.abort("operator", "the power is back");
     }
 
-    @Tag("matrix")
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"docs/ups/quiesce-power-failure", "src/test/resources/ups/first-version"})
     void theScriptAndInstalledCopiesOfTheEarlierOneReportAndTakeBack(String script) throws IOException {

@@ -2,6 +2,7 @@ package io.quiesce.scenario.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
@@ -15,8 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lab's site goes down and comes back, with one approval each. */
-@Tag("matrix")
-@Tag("ci")
+@Tag(Part.LAB)
 class SiteIT extends ScenarioIT {
 
     private static final List<String> APPS = List.of("hosts-lab");

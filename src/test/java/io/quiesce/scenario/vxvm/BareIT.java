@@ -4,6 +4,7 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.MovableClock;
 import io.quiesce.scenario.Run;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Two nodes without a cluster monitor, so the runbooks control applications, mounts and membership directly. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class BareIT extends VxScenarioIT {
 
     private static final String LONG_DRAIN = "Task_DecideLongDrain";
@@ -40,7 +41,6 @@ class BareIT extends VxScenarioIT {
         jdbc.sql("delete from leave_record").update();
     }
 
-    @Tag("slice")
     @Test
     void aNodeLeavesAndComesBackWithItsMountAndItsApplication() {
         Run leave = start(LEAVE, of("vb-2"));
@@ -67,7 +67,6 @@ class BareIT extends VxScenarioIT {
         assertThat(hosts.effects("resync begun")).isEmpty();
     }
 
-    @Tag("ci")
     @Test
     void aLeaveOutlastsItsHoldersALateRefusalALostAnswerAndHoursOfWaiting() {
         hosts.fault("vb-2", "nfs-export", Map.of("mount", "/data"));

@@ -3,6 +3,7 @@ package io.quiesce.scenario.vxvm;
 import static io.quiesce.scenario.ShownFindings.ANY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
@@ -15,10 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node leaves a VxVM cluster cleanly, proved from both sides, and comes back with all that was taken from it. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class LeaveIT extends VxScenarioIT {
 
-    @Tag("ci")
     @Test
     void aSlaveLeavesAndComesBackWithItsGroupsAndApplications() {
         Run leave = start(LEAVE, of("vx-3"));

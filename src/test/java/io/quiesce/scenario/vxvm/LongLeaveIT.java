@@ -3,6 +3,7 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.OwnProcesses;
 import io.quiesce.scenario.Run;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The engine's process is killed while a leave waits for a volume to be closed, and started again four hours later. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class LongLeaveIT {
 
     private static final String CLUSTER = "vx-lab-bare";

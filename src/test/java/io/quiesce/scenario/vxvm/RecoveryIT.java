@@ -3,6 +3,7 @@ package io.quiesce.scenario.vxvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.Part;
 import io.quiesce.basics.Json;
 import io.quiesce.scenario.Run;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** After a crash, a run shows the volumes to resynchronise and their progress until the cluster is whole. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class RecoveryIT extends VxScenarioIT {
 
     /** Returns the volume's progress text from each sample that lists it. */
@@ -32,7 +33,6 @@ class RecoveryIT extends VxScenarioIT {
         return Double.parseDouble(progress.substring(0, progress.indexOf(' ')));
     }
 
-    @Tag("ci")
     @Test
     void theResynchronisationAfterACrashIsWatchedToItsEnd() {
         hosts.fault("vx-1", "slow-resync", Map.of("factor", 200));

@@ -2,6 +2,7 @@ package io.quiesce.scenario.vxvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.Part;
 import io.quiesce.scenario.Run;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes under VCS are patched and rebooted under one approval, with real shells and connections. */
-@Tag("matrix")
+@Tag(Part.LAB)
 class VxRollingRebootIT extends VxScenarioIT {
 
     private static final List<String> OF_A_TURN = List.of(
@@ -22,7 +23,6 @@ class VxRollingRebootIT extends VxScenarioIT {
             "node on",
             "joined cluster");
 
-    @Tag("ci")
     @Test
     void eachNodeClosesItsPortsBeforeItsRebootAndTheMasterGoesLast() {
         Run run = start(

@@ -56,7 +56,6 @@ import org.camunda.bpm.engine.identity.User;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -67,8 +66,6 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.util.FileSystemUtils;
 
 /** The settings demand a second person. The inventory exempts ceph, and for a while hosts. */
-@Tag("matrix")
-@Tag("ci")
 @DirtiesContext
 class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
 

@@ -15,13 +15,10 @@ import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Runs of diagrams that editors have changed, judged by what happened on the hosts. */
-@Tag("matrix")
-@Tag("ci")
 class EditedShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
 
     @Autowired

@@ -7,11 +7,9 @@ import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The health check waits for what may pass, and asks about what stays wrong. */
-@Tag("matrix")
 class HealthCheckStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String CHECK = "open-vstorage-health-check";
@@ -96,7 +94,6 @@ class HealthCheckStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(run.notes()).noneMatch(note -> note.contains("closed by itself"));
     }
 
-    @Tag("ci")
     @Test
     void anAbortLeavesNothingBehind() {
         StoryRun run = askedAboutTheWorkers();

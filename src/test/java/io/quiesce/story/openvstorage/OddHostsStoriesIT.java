@@ -12,13 +12,11 @@ import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The hosts of Open vStorage are not as the inventory or the plan says. */
-@Tag("matrix")
 class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";
@@ -77,7 +75,6 @@ class OddHostsStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     /** The node may go off at any moment, and no other run must be working on the cluster then. */
-    @Tag("ci")
     @Test
     void aNodeThatWasAskedToGoOffAndIsSilentKeepsTheCluster() {
         hosts.fault("ovs-e1", Fault.HANGS_IN_SHUTDOWN);

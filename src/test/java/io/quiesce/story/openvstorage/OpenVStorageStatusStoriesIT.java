@@ -7,11 +7,9 @@ import io.quiesce.plan.ClusterState;
 import io.quiesce.plan.Remedy;
 import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of an Open vStorage environment. */
-@Tag("matrix")
 class OpenVStorageStatusStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
     OpenVStorageStatusStoriesIT() {

@@ -23,7 +23,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.camunda.bpm.engine.IdentityService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -31,8 +30,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails, and nobody is there to answer. Quiesce answers only what two people approved in advance. */
-@Tag("matrix")
-@Tag("ci")
 class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String REPORT = "/power-failure?cluster=ovs";

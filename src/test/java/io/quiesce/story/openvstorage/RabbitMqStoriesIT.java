@@ -9,14 +9,12 @@ import io.quiesce.story.ScriptedServices;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restart brings RabbitMQ up on every master, or asks. A forced boot needs two people. */
-@Tag("matrix")
 class RabbitMqStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String DECIDE = "Task_DecideRabbitMq";

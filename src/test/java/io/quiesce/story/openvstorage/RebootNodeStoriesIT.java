@@ -17,11 +17,9 @@ import io.quiesce.story.StoryRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One node of Open vStorage is rebooted. The guest web01 runs on ovs-e1, and db01 on ovs-m1. */
-@Tag("matrix")
 class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String RUNBOOK = "open-vstorage-reboot-node";

@@ -10,11 +10,9 @@ import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A restart of Open vStorage restores the state from before the shutdown, and shows any differences to a person. */
-@Tag("matrix")
 class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String SHUTDOWN = "open-vstorage-shutdown";
@@ -47,7 +45,6 @@ class RestartStoriesIT extends Story<ScriptedOpenVStorage> {
 
     // The record of the shutdown
 
-    @Tag("ci")
     @Test
     void aServerComesBackByOneClickWithWhatRanThere() {
         stopServer().next(RESTART).approve().endsAt(IS_BACK);

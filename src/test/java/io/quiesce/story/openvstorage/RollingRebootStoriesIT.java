@@ -10,11 +10,9 @@ import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling reboot of Open vStorage. */
-@Tag("matrix")
 class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
 
     private static final String RUNBOOK = "open-vstorage-rolling-reboot";

@@ -23,14 +23,11 @@ import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.identity.User;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** One person has tokens of their own and of a service account, and is still one person. */
-@Tag("matrix")
-@Tag("ci")
 class TokenStoriesIT extends Story<ScriptedOpenVStorage> {
 
     private static final String BY_HAND = "Task_SwitchOnByHand";

@@ -11,11 +11,9 @@ import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Data that a shutdown of Open vStorage left on a node is followed until it is in the backend. */
-@Tag("matrix")
 class UnflushedDataStoriesIT extends StatusStory<ScriptedOpenVStorage> {
 
     UnflushedDataStoriesIT() {

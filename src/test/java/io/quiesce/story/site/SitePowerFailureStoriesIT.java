@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails for a site, or for a cluster of a stack without Java. */
-@Tag("matrix")
 class SitePowerFailureStoriesIT extends SiteStory {
 
     @Autowired

@@ -17,12 +17,10 @@ import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("matrix")
 class SiteStoriesIT extends SiteStory {
 
     private static final String RESTART = "site-restart";

@@ -18,7 +18,6 @@ import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,8 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A leave does no harm where no monitor controls CVM. There {@code vxclustadm stopnode} waits in the kernel, without limit
  * and with no way back, until the last shared volume is closed.
  */
-@Tag("matrix")
-@Tag("ci")
 class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String LEAVE = "vxvm-clean-leave";

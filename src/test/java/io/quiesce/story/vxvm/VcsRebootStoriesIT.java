@@ -15,12 +15,10 @@ import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import io.quiesce.vxvm.vcs.VcsCode;
 import java.io.IOException;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** Nodes under VCS are rebooted, alone and in a series. The master vb-1 comes first in the inventory. */
-@Tag("matrix")
 class VcsRebootStoriesIT extends SeriesStory<ScriptedVcs> {
 
     private static final String RUNBOOK = "vxvm-reboot-node";

@@ -14,12 +14,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DeploymentBuilder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
 /** The checks and phases that all stacks share work in a leave too. */
-@Tag("matrix")
 class VxvmHostStoriesIT extends Story<ScriptedVxvm> {
 
     private static final String SHUT_DOWN_AFTER_LEAVE =

@@ -7,11 +7,9 @@ import io.quiesce.story.ScriptedVxvm;
 import io.quiesce.story.SeriesStory;
 import io.quiesce.story.StoryRun;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes without a cluster monitor are rebooted. */
-@Tag("matrix")
 class VxvmRebootStoriesIT extends SeriesStory<ScriptedVxvm> {
 
     VxvmRebootStoriesIT() {

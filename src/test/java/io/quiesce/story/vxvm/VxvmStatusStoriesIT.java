@@ -14,12 +14,9 @@ import io.quiesce.story.StatusStory;
 import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.LeaveCode;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of a CVM cluster, and the warning about GAB ports. */
-@Tag("matrix")
-@Tag("ci")
 class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
 
     VxvmStatusStoriesIT() {

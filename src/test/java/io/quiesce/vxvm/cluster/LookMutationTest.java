@@ -20,13 +20,11 @@ import io.quiesce.vxvm.volumes.SharedVolume;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damages the whole output of a probe, including headers and exit codes. */
-@Tag("slow")
 class LookMutationTest {
 
     private static final Target N1 = new Target("cvm", "n1");
