@@ -290,7 +290,7 @@ class Clock(cvm_faults.Faults, vcs.Vcs):
             return
         known["nid"] = self.free_number()
         self.saved["members"].append(node)
-        known.update({"cvm": MEMBER, "cfs": True})
+        known.update({"cvm": MEMBER, "cfs": True, "joinedAt": self.at})
         self.tell("joined cluster", node, node)
         self._membership_changed()
         self.elect()

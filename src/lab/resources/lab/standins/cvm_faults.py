@@ -28,6 +28,8 @@ DEFAULTS = {
     "group-will-not-stop": {"group": "oradb"},
     "setmaster-busy": {"seconds": 20},
     "deport-on-offline": {"resource": "ora_voldg"},
+    "exports-disk": {"group": "oradg", "disk": 1, "reattachSeconds": 30},
+    "disk-failed": {"group": "oradg", "disk": 2},
     "join-refused": {"reason": "minor number conflict"},
 }
 

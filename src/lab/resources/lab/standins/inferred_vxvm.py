@@ -36,6 +36,9 @@ NOT_ACCESSIBLE = "VxVM %s ERROR V-5-1-684 IPC failure: Configuration daemon is n
 # Section 2.4: "no cluster information at all is printed"; that the mode itself is, is inferred.
 VXCONFIGD_DISABLED = "mode: disabled"
 
+# The state of a disk that another node exports (Flexible Storage Sharing), in vxprint's dm record [K].
+REMOTE_DISK = "REMOTE"
+
 # Section 2.7: the row of vxtask [K]; its header is the vendor's.
 VXTASK_ROW = "%6d           %s %5.2f%% %d/%d/%d VOLSTART %s"
 # `vxstat -f b` counts read-writeback recovery; its columns are in no source.

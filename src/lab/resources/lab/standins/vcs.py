@@ -16,7 +16,7 @@ RETRY_SECONDS = 30
 UNABLE = "UNABLE_TO_OFFLINE"
 ADMIN_WAIT = "ADMIN_WAIT"
 # Section 3: started, restarted, never stopped; it does not count for whether its group is offline.
-ON_ONLY = ("CVMVxconfigd",)
+ON_ONLY = ("CVMVxconfigd", "ProcessOnOnly")
 
 
 def parents(name):
@@ -221,7 +221,7 @@ class Vcs(Changes):
 
     def _is_there(self, resource, node):
         kind = resource["type"]
-        if kind == "CVMVxconfigd":
+        if kind in ON_ONLY:
             return True
         if kind in ("CVMCluster", "CFSfsckd"):
             return self.node(node)["cvm"] == MEMBER

@@ -6,6 +6,7 @@ import sys
 
 import inferred_vxvm
 import node_state
+import vx_disks
 import vx_files
 import vx_programs
 import vxdg
@@ -80,7 +81,7 @@ def show(found, groups, names, letters):
             continue
         print(HEADS + "\n" if "t" in letters and "q" not in letters else "TY NAME         ASSOC        KSTATE   LENGTH   PLOFFS   STATE    TUTIL0  PUTIL0\n")
         if "v" not in letters and not names:
-            group_rows(group)
+            group_rows(found, group)
         for each in volumes:
             if each["log"] != "of-dco":
                 volume_rows(found, group, each, letters)
@@ -144,10 +145,10 @@ def logging_line(volume):
     }.get(volume["log"], "logging:  type=REGION loglen=0 serial=0/0 mapalign=0 maplen=0 (disabled)")
 
 
-def group_rows(group):
+def group_rows(found, group):
     print("dg %-12s default      default  33000    %s\n" % (group["name"], vxdg.group_id(group["name"])))
     for index in (1, 2):
-        print("dm %-12s %-12s auto     65536    419360512 -" % ("%s%02d" % (group["name"], index), "disk_%d" % index))
+        print("dm %-12s %s" % ("%s%02d" % (group["name"], index), vx_disks.disk_columns(found, group["name"], index)))
     print()
 
 
@@ -159,8 +160,10 @@ def volume_rows(found, group, volume, letters, kind="fsgen"):
     for index in (1, 2):
         plex = "%s-%02d" % (name, index)
         disk = "%s%02d" % (group["name"], index)
-        print("pl %-12s %-12s ENABLED  ACTIVE   %-8d CONCAT    -        RW" % (plex, name, length(volume)))
-        print("sd %-12s %-12s %-8s 0        %-8d 0         disk_%d   ENA" % (disk + "-01", plex, disk, length(volume), index))
+        kernel, state, mode = vx_disks.plex_state(found, group["name"], index)
+        device = "-        NDEV" if state == "NODEVICE" else "disk_%d   ENA" % index
+        print("pl %-12s %-12s %-8s %-8s %-8d CONCAT    -        %s" % (plex, name, kernel, state, length(volume), mode))
+        print("sd %-12s %-12s %-8s 0        %-8d 0         %s" % (disk + "-01", plex, disk, length(volume), device))
     if volume["log"] == "drl":
         plex = name + "-03"
         print("pl %-12s %-12s ENABLED  ACTIVE   LOGONLY  CONCAT    -        RW" % (plex, name))

@@ -66,7 +66,7 @@ public record RecordTable(boolean named, Set<String> volumes, Set<String> logged
                 case "vt" -> takeSet(line, name, rest);
                 case "dc" -> takeLog(line, rest);
                 default -> {
-                    // plexes, disks and the like say nothing about who uses a volume
+                    // PlexRecords reads the plexes and disks
                 }
             }
         }

@@ -28,6 +28,7 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Set<String> mounted = new HashSet<>(nodes());
     private final Set<String> withCfs = new HashSet<>(nodes());
     private final Map<String, String> reasons = new HashMap<>();
+    private final ScriptedDisks disks = new ScriptedDisks(this);
     private String master = "vb-1";
     private String primary = "vb-1";
     private int reconfigurations;
@@ -64,6 +65,10 @@ public class ScriptedVxvm extends ScriptedCluster {
         on(".*\nvxclustadm .* startnode", (node, line) -> join(node));
     }
 
+    public ScriptedDisks disks() {
+        return disks;
+    }
+
     public synchronized boolean isMember(String node) {
         return members.contains(node);
     }
@@ -74,6 +79,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     public synchronized void joinByHand(String node) {
         members.add(node);
+        disks.joined(node);
         withCfs.add(node);
         reasons.remove(node);
         reconfigurations++;
@@ -133,6 +139,7 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     private void takeOut(String node, String reason) {
         List.of(members, leaving, mounted).forEach(set -> set.remove(node));
+        disks.left(node);
         reasons.put(node, reason);
         lastLeave = timeOn(node);
         reconfigurations++;
@@ -286,13 +293,8 @@ public class ScriptedVxvm extends ScriptedCluster {
             return sections;
         }
         String journalState = needsRecovery() ? "SYNC" : "ACTIVE";
-        String records =
-                """
-                dg datadg default default 33000 1231954112.163.vb-1
-                v  datavol - ENABLED ACTIVE 62914560 SELECT - fsgen
-                v  journal - ENABLED %s 16777216 SELECT - fsgen
-                """
-                        .formatted(journalState);
+        String records = disks.records(node, journalState);
+
         return sections.part("records", records)
                 .part(
                         "volumes",

@@ -4,8 +4,10 @@ import io.quiesce.command.Reading;
 import io.quiesce.vxvm.vcs.ServiceGroup;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.DiskGroup;
+import io.quiesce.vxvm.volumes.Layout;
 import io.quiesce.vxvm.volumes.RecoveryTask;
 import io.quiesce.vxvm.volumes.SharedVolume;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.TreeMap;
  * @param fencing whether a node is being fenced out, or fencing is otherwise unsettled
  * @param protocol the cluster protocol version; empty if not reported
  * @param volumes the volumes of all shared disk groups, as this node sees them
+ * @param layout the mirrors of these volumes, and the disks that this node reaches by itself
  * @param tasks the tasks that run on this node
  * @param recoveryBlocks the blocks read and written for resynchronisation, by volume ({@code group/name}); empty if not
  *     reported. They come from {@code vxstat -f b}, the second source of progress.
@@ -37,6 +40,7 @@ public record Member(
         OptionalInt protocol,
         List<DiskGroup> groups,
         List<SharedVolume> volumes,
+        Layout layout,
         List<RecoveryTask> tasks,
         Map<String, Long> recoveryBlocks,
         GabPorts ports,
@@ -58,6 +62,11 @@ public record Member(
 
     public Optional<ServiceGroup> cvmGroup() {
         return vcs.flatMap(Vcs::cvm);
+    }
+
+    /** Returns the mirrors as these members see them, and the disks that they reach without the other nodes. */
+    public static Layout layoutOf(Collection<Member> members) {
+        return Layout.merged(members.stream().map(Member::layout).toList());
     }
 
     /** Returns the nodes that answered and say that they are members, sorted by name. */

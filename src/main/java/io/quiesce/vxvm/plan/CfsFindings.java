@@ -95,7 +95,7 @@ final class CfsFindings {
     private Finding withoutVcsFinding(String name, Set<String> witnesses) {
         FindingSeverity severity =
                 leaving && name.equals(node) ? FindingSeverity.BLOCKS : FindingSeverity.NEEDS_CONSENT;
-        return Finding.of(severity, name, CvmCode.NO_CLUSTER_MANAGER, witnesses);
+        return Finding.of(severity, name, CvmCode.NO_CLUSTER_MANAGER, witnesses).ofKind("no cluster manager");
     }
 
     private String nodeOf(String host) {

@@ -91,8 +91,9 @@ final class ClusterFindings {
         Map<String, String> uncounted = new TreeMap<>(silent);
         uncounted.remove(node);
         silent.forEach((name, why) -> {
-            Optional<String> host =
-                    unseen.keySet().stream().filter(it -> isHostOf(it, name)).findFirst();
+            Optional<String> host = unseen.keySet().stream()
+                    .filter(it -> isHostOf(cluster, it, name))
+                    .findFirst();
             if (host.isPresent()) {
                 unseen.remove(host.get());
                 uncounted.remove(name);
@@ -125,7 +126,7 @@ final class ClusterFindings {
         return hosts;
     }
 
-    private boolean isHostOf(String host, String name) {
+    static boolean isHostOf(Cluster cluster, String host, String name) {
         String address = cluster.node(name).map(Node::address).orElse(name);
         return VeritasNames.withoutDomain(host).equals(VeritasNames.withoutDomain(name)) || host.equals(address);
     }

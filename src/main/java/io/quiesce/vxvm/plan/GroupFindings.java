@@ -110,6 +110,10 @@ final class GroupFindings {
     }
 
     private void checkDestination(GroupMove move, ServiceGroup group) {
+        if (group.isClusterService() && (move.to().isEmpty() || move.mounts())) {
+            findings.add(blocks(group.name(), VcsCode.CLUSTER_SERVICE_STAYS));
+            return;
+        }
         if (!move.to().isEmpty()) {
             findings.add(informs(group.name(), VcsCode.SWITCHED_TO, move.to()));
             return;

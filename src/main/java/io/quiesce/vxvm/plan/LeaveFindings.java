@@ -37,18 +37,18 @@ public final class LeaveFindings {
         LeaveFindings rules = new LeaveFindings(survey, plan);
         rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
         Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
-        survey.leaving().asOptional().ifPresent(rules::checkNode);
+        survey.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();
     }
 
-    private void checkNode(Member member) {
+    private void checkNode(Cluster cluster, Member member) {
         if (!member.membership().isMember()) {
             findings.add(
                     blocks(node, LeaveCode.NOT_A_MEMBER, member.membership().stateText()));
             return;
         }
-        checkSurvivors(member);
+        findings.addAll(new RemainingFindings(cluster, List.of(node), survey.looks()).all());
         findings.add(actorFinding(member));
         checkMaster(member);
         List<String> ports = BeforeReboot.portsAfterLeave(member);
@@ -77,15 +77,6 @@ public final class LeaveFindings {
             findings.add(blocks(name, LeaveCode.RECONFIGURED, before.sequence(), after.sequence()));
         } else if (!after.isMember() || !after.isQuiet() || !after.members().equals(before.members())) {
             findings.add(blocks(name, LeaveCode.RECONFIGURATION_BEGAN));
-        }
-    }
-
-    private void checkSurvivors(Member member) {
-        int others = member.membership().members().size() - 1;
-        if (others <= 0) {
-            findings.add(blocks(node, LeaveCode.LAST_MEMBER));
-        } else if (others == 1) {
-            findings.add(needsConsent(node, LeaveCode.ONE_SURVIVOR));
         }
     }
 

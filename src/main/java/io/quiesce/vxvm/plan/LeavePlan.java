@@ -38,6 +38,7 @@ import java.util.TreeSet;
  * @param survivors members that stay, by their names in the inventory
  * @param reasonBefore the reason that {@code nodestate} printed for the previous leave; may be stale
  * @param recovering volumes that already needed resynchronisation before the leave
+ * @param mirrors the plexes of mirrored volumes that were current; not in the hash, and empty in plans of earlier releases
  */
 public record LeavePlan(
         String cluster,
@@ -52,7 +53,8 @@ public record LeavePlan(
         String newMaster,
         List<String> survivors,
         String reasonBefore,
-        List<String> recovering)
+        List<String> recovering,
+        List<String> mirrors)
         implements StackPlan {
 
     /**
@@ -68,6 +70,7 @@ public record LeavePlan(
         primaries = List.copyOf(primaries);
         survivors = List.copyOf(survivors);
         recovering = List.copyOf(recovering);
+        mirrors = mirrors == null ? List.of() : List.copyOf(mirrors);
     }
 
     /**
@@ -79,7 +82,7 @@ public record LeavePlan(
      * VCS group shows where the file system is mounted. Without a group, the plan assumes that every survivor
      * qualifies.
      *
-     * @param switchGroups whether to switch groups to another system where possible
+     * @param switchGroups whether to switch groups to another system where possible; ClusterService is always switched
      */
     public static LeavePlan of(Cluster cluster, LeaveSurvey survey, boolean switchGroups) {
         List<Member> survivors = survivors(cluster, survey);
@@ -105,7 +108,8 @@ public record LeavePlan(
                 newMaster,
                 survivors.stream().map(Member::node).toList(),
                 leaving.map(it -> it.membership().reason()).orElse(""),
-                recovering(survey));
+                recovering(survey),
+                Member.layoutOf(survivors).currentMirrors());
     }
 
     private static List<Member> survivors(Cluster cluster, LeaveSurvey survey) {
@@ -135,7 +139,9 @@ public record LeavePlan(
         return order.inOrder().stream()
                 .map(group -> new GroupMove(
                         group.name(),
-                        switchGroups ? order.successor(group, members).orElse("") : "",
+                        switchGroups || group.isClusterService()
+                                ? order.successor(group, members).orElse("")
+                                : "",
                         order.isLate(group)))
                 .toList();
     }
@@ -194,7 +200,7 @@ public record LeavePlan(
         return new Target(cluster, node);
     }
 
-    /** SHA-256 over everything in the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
+    /** SHA-256 over the plan, in lower-case hexadecimal: two plans with the same hash do the same. */
     @Override
     public String hash() {
         Canonical text = new Canonical("quiesce vxvm leave plan 1")

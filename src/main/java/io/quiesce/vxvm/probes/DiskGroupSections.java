@@ -4,6 +4,8 @@ import io.quiesce.command.Section;
 import io.quiesce.command.Sections;
 import io.quiesce.command.Unreadable;
 import io.quiesce.vxvm.RecordTable;
+import io.quiesce.vxvm.volumes.Layout;
+import io.quiesce.vxvm.volumes.PlexRecords;
 import io.quiesce.vxvm.volumes.SharedVolume;
 import io.quiesce.vxvm.volumes.VolumeLog;
 import io.quiesce.vxvm.volumes.VolumeRecords;
@@ -42,6 +44,10 @@ public record DiskGroupSections(String name, List<Section> parts) {
                         ? volume.withLog(VolumeLog.FAST_RESYNC)
                         : volume)
                 .toList();
+    }
+
+    Layout layout() {
+        return PlexRecords.read(name, only("records").lines());
     }
 
     /** Maps each volume set to its volumes. */

@@ -9,6 +9,7 @@ import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.vxvm.AttributeTable;
 import io.quiesce.vxvm.AttributeTable.AttributeRow;
+import io.quiesce.vxvm.vcs.ServiceGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,8 @@ public final class GroupPrograms {
             if (row.attribute().equals("Type") && row.value().equals("Oracle")) {
                 programs.addAll(List.of("oracle", "ora_"));
             } else if (Set.of("MonitorProcesses", "PathName").contains(row.attribute())
-                    && !row.value().isEmpty()) {
+                    && !row.value().isEmpty()
+                    && ServiceGroup.isStoppedByVcs(table.value(row.object(), "Type"))) {
                 // an entry is a command line, and the entries are separated by tabs or several blanks
                 for (String line : row.value().split("\\t|\\s{2,}", -1)) {
                     programs.add(line.strip().replaceFirst("\\s.*", "").replaceFirst(".*/", ""));

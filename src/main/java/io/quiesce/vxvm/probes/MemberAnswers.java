@@ -18,6 +18,7 @@ import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.cluster.NodeState;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.DiskGroup;
+import io.quiesce.vxvm.volumes.Layout;
 import io.quiesce.vxvm.volumes.RecoveryCount;
 import io.quiesce.vxvm.volumes.RecoveryTask;
 import io.quiesce.vxvm.volumes.SharedVolume;
@@ -99,8 +100,13 @@ final class MemberAnswers {
         List<DiskGroup> groups = mode.configd() ? DiskGroup.readAll(part("dgs").lines()) : List.of();
         List<SharedVolume> volumes = new ArrayList<>();
         Map<String, Long> blocks = new TreeMap<>();
+        List<Layout> layouts = new ArrayList<>();
         if (mode.configd()) {
-            readGroups(groups, volumes, blocks);
+            for (DiskGroupSections group : Probes.groups(sections, DiskGroup.readableNames(groups))) {
+                volumes.addAll(group.volumes());
+                layouts.add(group.layout());
+                group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
+            }
         }
         return new Member(
                 node,
@@ -112,19 +118,13 @@ final class MemberAnswers {
                 membership.isMember() ? ClusterMode.protocol(part("protocol")) : OptionalInt.empty(),
                 groups,
                 volumes,
+                Layout.merged(layouts),
                 mode.configd() ? RecoveryTask.readAll(part("tasks").lines()) : List.of(),
                 blocks,
                 ports(),
                 actor(vcs),
                 vcs,
                 cfs(vcs));
-    }
-
-    private void readGroups(List<DiskGroup> groups, List<SharedVolume> volumes, Map<String, Long> blocks) {
-        for (DiskGroupSections group : Probes.groups(sections, DiskGroup.readableNames(groups))) {
-            volumes.addAll(group.volumes());
-            group.every("recovery").forEach(part -> blocks.putAll(RecoveryCount.read(group.name(), part.lines())));
-        }
     }
 
     private GabPorts ports() {

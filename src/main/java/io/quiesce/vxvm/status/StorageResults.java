@@ -12,6 +12,7 @@ import io.quiesce.plan.Naming;
 import io.quiesce.plan.Remedy;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.volumes.Plex;
 import io.quiesce.vxvm.volumes.SharedVolume;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,7 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
                     .ifPresent(results::add);
         }
         ofRecovery(recovery).ifPresent(results::add);
+        ofMirrors(members).ifPresent(results::add);
         ofFaultedGroups(members).ifPresent(results::add);
         if (members.stream().anyMatch(member -> member.ports().jeopardy())) {
             results.add(new CheckReport("Heartbeat links", cluster)
@@ -90,6 +92,21 @@ public record StorageResults(String cluster, Map<String, Reading<Member>> looks,
                         .remedy(new Remedy(assessRecovery, null))
                         .advice("Wait until the mirrors agree.")
                         .as(WARNING, named(volumes) + " waiting for a resynchronisation to end."));
+    }
+
+    private Optional<CheckResult> ofMirrors(Collection<Member> members) {
+        List<Plex> stale = Member.layoutOf(members).stalePlexes();
+        if (stale.isEmpty()) {
+            return Optional.empty();
+        }
+        CheckReport report = new CheckReport("Mirrors", cluster);
+        stale.forEach(plex -> report.line(plex.key() + " is " + plex.stateText()));
+        return Optional.of(report.advice(
+                        "Bring back its node or its disk. If the plex is not reattached by itself, run vxreattach -r.")
+                .as(
+                        WARNING,
+                        named(stale.stream().map(Plex::key).toList())
+                                + " detached or out of date, so a volume has lost a mirror."));
     }
 
     private Optional<CheckResult> ofFaultedGroups(Collection<Member> members) {

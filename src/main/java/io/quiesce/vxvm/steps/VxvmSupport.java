@@ -9,11 +9,13 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
+import io.quiesce.plan.Finding;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import io.quiesce.vxvm.Vxvm;
 import io.quiesce.vxvm.cluster.Membership;
+import io.quiesce.vxvm.plan.RemainingFindings;
 import io.quiesce.vxvm.steps.reboot.RebootVeto;
 import io.quiesce.vxvm.steps.rejoin.ListWhatWasTaken;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
@@ -99,6 +101,12 @@ public final class VxvmSupport implements StackSupport {
         return owedBeforeOff(context, going).or(() -> going.stream()
                 .flatMap(target -> RebootVeto.of(target, new ClusterMembers(context).probe(target)).stream())
                 .findFirst());
+    }
+
+    @Override
+    public List<Finding> obstacles(StepContext context, Collection<Target> going) {
+        List<String> names = going.stream().map(Target::node).toList();
+        return RemainingFindings.obstacles(context.cluster(), names, new ClusterMembers(context).probeAll());
     }
 
     /** While the master stays, the plans of the other nodes stay valid, and its role moves only once. */

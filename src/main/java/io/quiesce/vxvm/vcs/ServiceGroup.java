@@ -29,6 +29,10 @@ public record ServiceGroup(
 
     private static final Set<String> MOVING = Set.of("STARTING", "STOPPING", "MIGRATING");
 
+    /** The bundled agents whose Operations are OnOnly or None, other than those with "OnOnly" in their names. */
+    private static final Set<String> NEVER_STOPPED =
+            Set.of("NFS", "NIC", "MultiNICA", "MultiNICB", "Proxy", "Phantom", "FileNone", "ElifNone", "CoordPoint");
+
     public ServiceGroup {
         systems = List.copyOf(systems);
         Map<String, Set<String>> copy = new TreeMap<>();
@@ -37,6 +41,16 @@ public record ServiceGroup(
         types = Set.copyOf(types);
         mountPoints = Set.copyOf(mountPoints);
         requires = Set.copyOf(requires);
+    }
+
+    /** Whether VCS stops a resource of this type when its group goes offline. */
+    public static boolean isStoppedByVcs(String type) {
+        return !type.endsWith("OnOnly") && !NEVER_STOPPED.contains(type);
+    }
+
+    /** Whether the group holds the resources of VCS itself. The administrator's guide advises never to take it offline. */
+    public boolean isClusterService() {
+        return name.equals("ClusterService");
     }
 
     public boolean isCvm() {
@@ -56,9 +70,10 @@ public record ServiceGroup(
         return mounts() && !programTypes().isEmpty();
     }
 
+    /** The types that VCS stops with the group, other than those of CVM and CFS. */
     public List<String> programTypes() {
         return types.stream()
-                .filter(type -> !type.startsWith("CVM") && !type.startsWith("CFS"))
+                .filter(type -> !type.startsWith("CVM") && !type.startsWith("CFS") && isStoppedByVcs(type))
                 .sorted()
                 .toList();
     }

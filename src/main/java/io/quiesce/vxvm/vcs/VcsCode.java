@@ -16,6 +16,9 @@ public enum VcsCode implements FindingCode {
     OFFLINE_AS_ASKED("The group is taken offline here as asked, and runs nowhere until it is brought online."),
     NOBODY_TAKES_OVER(
             "The group is taken offline here and runs nowhere then: no other member of its list can take it over."),
+    CLUSTER_SERVICE_STAYS(
+            "The run cannot switch this group to another member, and never takes it offline, because VCS needs it."
+                    + " Move it by hand, and start again."),
     ENGINE_NOT_RUNNING("VCS is {state} on this node, and takes no requests.", "state"),
     DEPORTS_ON_OFFLINE(
             "CVMDeportOnOffline is 1 for {resources}: if no other node has a volume open, its disk group is"

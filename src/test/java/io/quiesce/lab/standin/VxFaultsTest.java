@@ -10,6 +10,9 @@ import io.quiesce.command.Target;
 import io.quiesce.lab.standin.PretendedCluster.Answer;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.volumes.Holder;
+import io.quiesce.vxvm.volumes.Layout;
+import io.quiesce.vxvm.volumes.Plex;
+import io.quiesce.vxvm.volumes.PlexRecords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -285,5 +288,30 @@ class VxFaultsTest {
 
         lab.letPass(4);
         assertThat(lab.effects("vx-4")).contains("left cluster uncleanly vx-4");
+    }
+
+    @Test
+    void theMirrorsOnAnExportedDiskGoWithItsNodeAndReturnAfterTheJoin() {
+        lab.faults("vx-4", "{\"exports-disk\": {\"group\": \"webdg\", \"reattachSeconds\": 600}}");
+        assertThat(layout("vx-4").localDisks()).containsOnly("webdg/webdg01", "webdg/webdg02");
+        assertThat(layout("vx-1").localDisks()).containsOnly("webdg/webdg02");
+
+        lab.on("vx-4", "hagrp -offline -propagate cvm -sys vx-4");
+        lab.letPass(60);
+        assertThat(layout("vx-1").currentMirrors()).containsExactly("webdg/logvol-02");
+
+        lab.on("vx-4", "hagrp -online cvm -sys vx-4");
+        lab.letPass(400);
+        assertThat(layout("vx-1").stalePlexes()).extracting(Plex::state).containsExactly("STALE");
+        lab.letPass(300);
+        assertThat(layout("vx-1").stalePlexes()).isEmpty();
+
+        lab.faults("vx-4", "{\"disk-failed\": {\"group\": \"webdg\"}}");
+        assertThat(layout("vx-1").currentMirrors()).containsExactly("webdg/logvol-01");
+    }
+
+    private Layout layout(String node) {
+        return PlexRecords.read(
+                "webdg", lab.output(node, "vxprint -g webdg -ht").lines().toList());
     }
 }

@@ -58,4 +58,13 @@ class VxvmStatusStoriesIT extends StatusStory<ScriptedVxvm> {
         hosts.cutPower("vb-2");
         assertThat(checkNow().service()).isEqualTo(SERVES_NO_DATA);
     }
+
+    @Test
+    void aDeadMirrorDegradesTheCluster() {
+        hosts.disks().fail("vb-1");
+        assertThat(checkNow().service()).isEqualTo(DEGRADED);
+
+        hosts.disks().repair("vb-1");
+        assertThat(checkNow().service()).isEqualTo(SERVES_DATA);
+    }
 }

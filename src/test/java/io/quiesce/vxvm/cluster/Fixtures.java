@@ -20,6 +20,7 @@ import io.quiesce.vxvm.volumes.ClusterMount;
 import io.quiesce.vxvm.volumes.DiskGroup;
 import io.quiesce.vxvm.volumes.Holder;
 import io.quiesce.vxvm.volumes.HolderKind;
+import io.quiesce.vxvm.volumes.Layout;
 import io.quiesce.vxvm.volumes.Openness;
 import io.quiesce.vxvm.volumes.RecoveryTask;
 import io.quiesce.vxvm.volumes.SharedVolume;
@@ -145,6 +146,7 @@ public final class Fixtures {
         public OptionalInt protocol = OptionalInt.of(130);
         public List<DiskGroup> groups = List.of(new DiskGroup("dg1", true, true), new DiskGroup("rootdg", true, false));
         public List<SharedVolume> volumes = List.of(volume("dg1/vol1", true), volume("dg1/vol2", false));
+        public Layout layout = Layout.NONE;
         public List<RecoveryTask> tasks = List.of();
         Map<String, Long> blocks = Map.of();
         public final Map<String, Set<Integer>> ports = new TreeMap<>();
@@ -189,6 +191,7 @@ public final class Fixtures {
             mode = new ClusterMode(true, CvmRole.OUT, Optional.empty(), Optional.empty());
             groups = List.of(new DiskGroup("rootdg", true, false));
             volumes = List.of();
+            layout = Layout.NONE;
             Set.of("u", "v", "w").forEach(ports::remove);
         }
     }
@@ -327,6 +330,7 @@ public final class Fixtures {
                     node.protocol,
                     node.groups,
                     node.volumes,
+                    node.layout,
                     node.tasks,
                     node.blocks,
                     new GabPorts(node.ports, node.jeopardy),

@@ -24,4 +24,15 @@ class GroupProgramsTest {
         assertThat(GroupPrograms.parse(lines))
                 .isEqualTo(Map.of("web", Set.of("httpd", "rotate"), "ora", Set.of("oracle", "ora_")));
     }
+
+    @Test
+    void aProgramThatVcsOnlyStartsIsNotStoppedWithItsGroup() {
+        List<String> lines = List.of(
+                "#Resource Attribute System Value",
+                "attach Group global web",
+                "attach Type global ProcessOnOnly",
+                "attach PathName global /bin/sh");
+
+        assertThat(GroupPrograms.parse(lines)).isEqualTo(Map.of("web", Set.of()));
+    }
 }

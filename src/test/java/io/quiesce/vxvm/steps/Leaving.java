@@ -17,6 +17,7 @@ import io.quiesce.vxvm.vcs.GroupMove;
 import io.quiesce.vxvm.vcs.ServiceGroup;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.ClusterMount;
+import io.quiesce.vxvm.volumes.Layout;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class Leaving {
                 newMaster,
                 List.of("vx1", "vx2"),
                 "",
+                List.of(),
                 List.of());
     }
 
@@ -82,6 +84,7 @@ public final class Leaving {
                 OptionalInt.empty(),
                 List.of(),
                 List.of(),
+                Layout.NONE,
                 List.of(),
                 Map.of(),
                 GabPorts.NONE,

@@ -6,14 +6,12 @@ import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * The probe results and the consent just before a node is asked to leave its cluster.
  *
  * @param own the node's own membership; if that could not be read, the other probes were skipped
- * @param staying the membership that each survivor reports, by name
  * @param groups the service groups; present only if the node leaves through VCS
  * @param openness which shared volumes are open on the node
  * @param forced whether two people agreed to cut off the holders
@@ -21,14 +19,13 @@ import java.util.Optional;
  */
 record BeforeLeave(
         Reading<Membership> own,
-        Map<String, Reading<Membership>> staying,
         Optional<Reading<Vcs>> groups,
         Reading<Openness> openness,
         boolean forced,
         List<DrainRow> notAgreed) {
 
     BeforeLeave {
-        staying = Map.copyOf(staying);
+
         notAgreed = List.copyOf(notAgreed);
     }
 }

@@ -16,6 +16,7 @@ import io.quiesce.vxvm.vcs.GroupMove;
 import io.quiesce.vxvm.vcs.ServiceGroups;
 import io.quiesce.vxvm.vcs.Vcs;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** Halts one group at a time, and skips groups that are already offline on the node. */
@@ -64,6 +65,10 @@ final class HaltServiceGroups implements Step {
 
     private Outcome halt(NodeRound round, String host, GroupMove move, Vcs vcs) {
         String group = move.group();
+        Optional<Outcome> no = vcs.isMoving(group, host) ? Optional.empty() : round.unlessItMayStop();
+        if (no.isPresent()) {
+            return no.get();
+        }
         records.change(round.runId(), record -> record.withGroup(move));
         if (vcs.isMoving(group, host)) {
             return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));

@@ -84,7 +84,9 @@ final class LeaveCluster implements Step {
                     plan.node() + " was out of the cluster and is a member again."
                             + " It is not asked to leave a second time by this run.");
         }
-        return record.isPastReturn() ? followLeave(round, plan, record) : beginLeave(round, plan, record, membership);
+        return record.isPastReturn()
+                ? followLeave(round, plan, record)
+                : round.unlessItMayStop().orElseGet(() -> beginLeave(round, plan, record, membership));
     }
 
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
@@ -107,7 +109,8 @@ final class LeaveCluster implements Step {
     private Outcome followLeave(NodeRound round, LeavePlan plan, LeaveRecord record) {
         Reading<Openness> openness = round.readOpenness();
         if (mayAskAgain(round, plan, record, openness)) {
-            Optional<Outcome> refused = recordAnswer(round, plan, record, sendRequest(round, plan));
+            Optional<Outcome> no = record.leave() == LeaveProgress.ASKED ? round.unlessItMayStop() : Optional.empty();
+            Optional<Outcome> refused = no.or(() -> recordAnswer(round, plan, record, sendRequest(round, plan)));
             if (refused.isPresent()) {
                 return refused.get();
             }
@@ -143,7 +146,9 @@ final class LeaveCluster implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
-        records.change(round.runId(), before -> before.withRecovered(recovered).withLeave(LeaveProgress.ASKED));
+        records.change(round.runId(), before -> before.withRecovered(recovered)
+                .withMirrors(plan.mirrors())
+                .withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.runId(), plan.node());
         round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
     }

@@ -9,11 +9,9 @@ import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
-/** Finds the reasons not to send the leave request yet. */
+/** Finds the reasons on the node itself not to send the leave request yet. */
 final class LeaveObstacles {
 
     private LeaveObstacles() {}
@@ -23,34 +21,16 @@ final class LeaveObstacles {
         if (before.own() instanceof NotRead<Membership> silent) {
             return List.of("%s could not be asked: %s".formatted(plan.node(), silent.why()));
         }
-        List<String> obstacles = membershipObstacles(plan.node(), before.own().orElseThrow(), before.staying());
+        List<String> obstacles = new ArrayList<>();
+        Membership own = before.own().orElseThrow();
+        if (!own.isQuiet() || !own.isMember()) {
+            obstacles.add("another reconfiguration is running, as seen from " + plan.node());
+        }
         before.groups().flatMap(LeaveObstacles::vcsObstacle).ifPresent(obstacles::add);
         if (before.openness() instanceof NotRead<Openness> silent) {
             obstacles.add("whether all volumes are closed could not be read: %s".formatted(silent.why()));
         } else if (!before.openness().orElseThrow().allClosed()) {
             obstacles.addAll(openVolumeObstacles(before));
-        }
-        return obstacles;
-    }
-
-    private static List<String> membershipObstacles(
-            String node, Membership own, Map<String, Reading<Membership>> staying) {
-        List<String> obstacles = new ArrayList<>();
-        List<String> unquiet = new ArrayList<>();
-        if (!own.isQuiet() || !own.isMember()) {
-            unquiet.add(node);
-        }
-        new TreeMap<>(staying).forEach((name, reading) -> {
-            if (reading instanceof NotRead<Membership> silent) {
-                obstacles.add("%s could not be asked: %s".formatted(name, silent.why()));
-            } else if (!reading.orElseThrow().isMember()) {
-                obstacles.add("%s, which was to stay, is out of the cluster".formatted(name));
-            } else if (!reading.orElseThrow().isQuiet()) {
-                unquiet.add(name);
-            }
-        });
-        if (!unquiet.isEmpty()) {
-            obstacles.add("another reconfiguration is running, as seen from " + String.join(" and ", unquiet));
         }
         return obstacles;
     }

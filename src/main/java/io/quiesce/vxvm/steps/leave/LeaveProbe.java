@@ -11,7 +11,6 @@ import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Collects the input for {@link LeaveObstacles}. */
@@ -23,7 +22,7 @@ final class LeaveProbe {
     static BeforeLeave before(NodeRound round, LeavePlan plan, Reading<Membership> own) {
         if (own instanceof NotRead<Membership> silent) {
             return new BeforeLeave(
-                    own, Map.of(), Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
+                    own, Optional.empty(), new NotRead<>(silent.why(), silent.result()), false, List.of());
         }
         AgreedUse agreed = round.agreedUse();
         Reading<Openness> openness = round.readOpenness();
@@ -32,7 +31,6 @@ final class LeaveProbe {
                 .orElse(List.of());
         return new BeforeLeave(
                 own,
-                round.members().memberships(plan.cluster(), plan.survivors()),
                 plan.actor() == Actor.VCS ? Optional.of(round.readServiceGroups()) : Optional.empty(),
                 openness,
                 agreed.isForced(),

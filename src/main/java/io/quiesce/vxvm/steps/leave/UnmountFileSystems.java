@@ -105,9 +105,13 @@ final class UnmountFileSystems implements Step {
                             .formatted(HeldVolumes.summary(use.users())));
         }
         if (next instanceof Unmounting.TakeOffline offline) {
-            return takeOffline(round, plan, offline);
+            return offline.isMoving()
+                    ? takeOffline(round, plan, offline)
+                    : round.unlessItMayStop().orElseGet(() -> takeOffline(round, plan, offline));
         }
-        return next instanceof Unmounting.Unmount unmount ? unmount(round, unmount.mount()) : Outcome.done();
+        return next instanceof Unmounting.Unmount unmount
+                ? round.unlessItMayStop().orElseGet(() -> unmount(round, unmount.mount()))
+                : Outcome.done();
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {

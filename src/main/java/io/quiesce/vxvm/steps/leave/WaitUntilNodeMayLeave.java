@@ -8,14 +8,17 @@ import io.quiesce.execution.api.InputKind;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveProof;
+import io.quiesce.vxvm.plan.RemainingFindings;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
@@ -50,7 +53,13 @@ final class WaitUntilNodeMayLeave implements Step {
         if (LeaveProof.isOut(membership).orElse(false)) {
             return Outcome.done();
         }
-        List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
+        List<String> obstacles = new ArrayList<>(LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership)));
+        RemainingFindings.obstacles(
+                        context.cluster(), List.of(plan.node()), round.members().probeAll())
+                .stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .forEach(finding ->
+                        obstacles.add(finding.subject() + ": " + finding.text().replaceFirst("\\.$", "")));
         if (obstacles.isEmpty()) {
             return Outcome.done();
         }

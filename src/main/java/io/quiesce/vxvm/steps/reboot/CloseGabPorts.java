@@ -73,10 +73,14 @@ final class CloseGabPorts implements Step {
             return Outcome.done();
         }
         if (next instanceof GabClosing.StopVcs) {
-            return round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen);
+            return round.unlessItMayStop()
+                    .orElseGet(
+                            () -> round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen));
         }
         if (next instanceof GabClosing.StopCfs) {
-            return round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen);
+            return round.unlessItMayStop()
+                    .orElseGet(
+                            () -> round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen));
         }
         if (next instanceof GabClosing.GroupsNotOffline online) {
             return round.failed(

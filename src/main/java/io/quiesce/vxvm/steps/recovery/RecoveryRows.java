@@ -1,8 +1,12 @@
 package io.quiesce.vxvm.steps.recovery;
 
 import io.quiesce.steps.drain.DrainRow;
+import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.volumes.Plex;
+import io.quiesce.vxvm.volumes.RecoveryTask;
 import io.quiesce.vxvm.volumes.VolumeLog;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 
@@ -20,6 +24,25 @@ public final class RecoveryRows {
                         progress(volume),
                         volume.percent().isPresent() ? volume.percent().getAsDouble() : null))
                 .toList();
+    }
+
+    /** Returns a row for each of these plexes that is not current. A plex that was deleted meanwhile has none. */
+    static List<DrainRow> ofMirrors(Collection<Member> members, List<String> awaited) {
+        return Member.layoutOf(members).stalePlexes().stream()
+                .filter(plex -> awaited.contains(plex.key()))
+                .map(plex -> row(plex, members))
+                .toList();
+    }
+
+    private static DrainRow row(Plex plex, Collection<Member> members) {
+        Double percent = members.stream()
+                .flatMap(member -> member.tasks().stream())
+                .filter(task -> List.of(task.object().split("\\s+")).contains(plex.name()))
+                .map(RecoveryTask::percent)
+                .max(Double::compare)
+                .orElse(null);
+        String left = percent == null ? "not being attached" : String.format(Locale.ROOT, "%.1f %% done", percent);
+        return new DrainRow(plex.key(), "mirror", plex.stateText(), left, percent);
     }
 
     private static String extent(VolumeLog log) {

@@ -3,6 +3,7 @@ package io.quiesce.vxvm.steps.recovery;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.NOT_IN_INVENTORY;
 
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Failure;
@@ -10,18 +11,27 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 @Described(
         name = "Check resync progress",
-        text = "Asks every member which volumes are being resynchronised or have to be, and how far each is.",
+        text =
+                "Asks every member which volumes are being resynchronised or have to be, and how far each is. "
+                        + "After a rejoin it also lists the mirrors that were current before the leave and are not yet so again.",
         parts = Drains.class,
         doneWhen = "drained")
 @Component
@@ -29,8 +39,10 @@ public final class SampleRecovery implements Step {
 
     private final LeaveSteps steps;
     private final Drains drains;
+    private final LeaveRecords records;
 
-    SampleRecovery(LeaveSteps steps, Drains drains) {
+    SampleRecovery(LeaveSteps steps, Drains drains, LeaveRecords records) {
+        this.records = records;
         this.steps = steps;
         this.drains = drains;
     }
@@ -53,15 +65,28 @@ public final class SampleRecovery implements Step {
 
     private Outcome sample(StepContext context, Cluster cluster) {
         List<String> nodes = cluster.nodeNames();
-        Recovery recovery = Recovery.of(new ClusterMembers(context).probeAll());
+        Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
+        Recovery recovery = Recovery.of(looks);
         if (recovery.volumes().isEmpty() && !recovery.isWhole(nodes)) {
             String silent = recovery.silentNodes().keySet().stream().findFirst().orElse(nodes.get(0));
             return steps.round(this, context, new Target(cluster.name(), silent))
                     .disturbed(NO_ANSWER, VxvmStepSentences.nobodyTells(cluster.name(), recovery));
         }
-        if (recovery.volumes().isEmpty()) {
+        Map<String, Member> members = Member.joinedAmong(looks);
+        LeaveRecord own = records.of(context.runId());
+        if (own.leave() == LeaveProgress.BACK && !members.containsKey(own.node())) {
+            return steps.round(this, context, new Target(cluster.name(), own.node()))
+                    .disturbed(NO_ANSWER, "The node had rejoined, but is silent or out of the cluster now.");
+        }
+        List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
+        LeaveRecord leave = records.toUndo(context);
+        // while the node is out, the mirrors on its disks cannot return
+        if (members.containsKey(leave.node())) {
+            rows.addAll(RecoveryRows.ofMirrors(members.values(), leave.mirrors()));
+        }
+        if (rows.isEmpty()) {
             context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));
         }
-        return drains.sampledWithProgress(context, "recovery", "volumes", RecoveryRows.of(recovery));
+        return drains.sampledWithProgress(context, "recovery", "volumes", rows);
     }
 }

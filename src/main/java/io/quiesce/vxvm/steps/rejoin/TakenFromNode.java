@@ -4,10 +4,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Lease;
 import io.quiesce.runbooks.rules.model.Originals;
-import io.quiesce.vxvm.plan.LeavePlan;
-import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
-import io.quiesce.vxvm.steps.state.RejoinPlan;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import org.springframework.stereotype.Component;
@@ -25,12 +22,9 @@ final class TakenFromNode {
     NodeToRestore of(StepContext context) {
         Lease lease = context.lease();
         Target node = new Target(lease.cluster(), lease.setting("node"));
-        if (!Originals.isOf(lease.runbook(), SurveyedRejoin.REJOIN)) {
-            LeavePlan own = context.approvedPlan(SurveyedLeave.class).plan();
-            return new NodeToRestore(node, own.host(), records.of(context.runId()));
-        }
-        RejoinPlan plan = context.approvedPlan(SurveyedRejoin.class).plan();
-        return new NodeToRestore(
-                node, plan.host(), plan.leaveRun().isEmpty() ? LeaveRecord.EMPTY : records.of(plan.leaveRun()));
+        String host = Originals.isOf(lease.runbook(), SurveyedRejoin.REJOIN)
+                ? context.approvedPlan(SurveyedRejoin.class).plan().host()
+                : context.approvedPlan(SurveyedLeave.class).plan().host();
+        return new NodeToRestore(node, host, records.toUndo(context));
     }
 }

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param mounts the mounts that the run unmounted without VCS, in this order
  * @param primaries mount points whose CFS primary was moved away from the node
  * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
+ * @param mirrors the plexes that were current before the leave, and must be so again after the rejoin
  */
 public record LeaveRecord(
         String node,
@@ -26,10 +27,11 @@ public record LeaveRecord(
         List<ClusterMount> mounts,
         List<String> primaries,
         LeaveProgress leave,
-        Map<String, Map<String, Long>> recovered) {
+        Map<String, Map<String, Long>> recovered,
+        List<String> mirrors) {
 
-    public static final LeaveRecord EMPTY =
-            new LeaveRecord("", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of());
+    public static final LeaveRecord EMPTY = new LeaveRecord(
+            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of());
 
     public LeaveRecord {
         groups = List.copyOf(groups);
@@ -37,36 +39,42 @@ public record LeaveRecord(
         mounts = List.copyOf(mounts);
         primaries = List.copyOf(primaries);
         recovered = recovered == null ? Map.of() : Map.copyOf(recovered);
+        mirrors = mirrors == null ? List.of() : List.copyOf(mirrors);
     }
 
     public LeaveRecord withNode(String name) {
-        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered);
+        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withGroup(GroupMove group) {
-        return new LeaveRecord(node, added(groups, group), applications, mounts, primaries, leave, recovered);
+        return new LeaveRecord(node, added(groups, group), applications, mounts, primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withApplication(String name) {
-        return new LeaveRecord(node, groups, added(applications, name), mounts, primaries, leave, recovered);
+        return new LeaveRecord(node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withMount(ClusterMount mount) {
         return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
                 ? this
-                : new LeaveRecord(node, groups, applications, added(mounts, mount), primaries, leave, recovered);
+                : new LeaveRecord(
+                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors);
     }
 
     public LeaveRecord withPrimary(String point) {
-        return new LeaveRecord(node, groups, applications, mounts, added(primaries, point), leave, recovered);
+        return new LeaveRecord(node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors);
     }
 
     public LeaveRecord withLeave(LeaveProgress now) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors);
     }
 
     public LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors);
+    }
+
+    public LeaveRecord withMirrors(List<String> plexes) {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes);
     }
 
     /** Whether this run may have made the node leave. */

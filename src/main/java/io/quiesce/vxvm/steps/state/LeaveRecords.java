@@ -1,6 +1,8 @@
 package io.quiesce.vxvm.steps.state;
 
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Leases;
+import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.steps.support.RecordPerRun;
 import io.quiesce.transcript.MemoKind;
 import io.quiesce.transcript.NeededRuns;
@@ -35,6 +37,15 @@ public final class LeaveRecords implements NeededRuns {
 
     public LeaveRecord of(String runId) {
         return records.of(runId);
+    }
+
+    /** Returns the record that the run undoes: that of the earlier leave during a rejoin, otherwise its own. */
+    public LeaveRecord toUndo(StepContext context) {
+        if (!Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
+            return of(context.runId());
+        }
+        String leaveRun = context.approvedPlan(SurveyedRejoin.class).plan().leaveRun();
+        return leaveRun.isEmpty() ? LeaveRecord.EMPTY : of(leaveRun);
     }
 
     public void change(String runId, UnaryOperator<LeaveRecord> change) {

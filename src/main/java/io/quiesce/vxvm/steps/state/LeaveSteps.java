@@ -13,6 +13,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
@@ -35,18 +36,29 @@ public final class LeaveSteps {
     private final Drains drains;
     private final Transcript transcript;
     private final SentChanges changes;
+    private final MayStop mayStop;
 
     public LeaveSteps(
-            Decisions decisions, VxvmSettings settings, Drains drains, Transcript transcript, SentChanges changes) {
+            Decisions decisions,
+            VxvmSettings settings,
+            Drains drains,
+            Transcript transcript,
+            SentChanges changes,
+            MayStop mayStop) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
         this.changes = changes;
+        this.mayStop = mayStop;
     }
 
     public NodeRound round(Step step, StepContext context, Target node) {
         return new NodeRound(this, step.name(), context, node, null);
+    }
+
+    MayStop mayStop() {
+        return mayStop;
     }
 
     SentChanges changes() {

@@ -81,6 +81,15 @@ public record NodeRound(
         return Reading.readable(() -> new OpenVolumes(runner()).read(node));
     }
 
+    /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */
+    public Optional<Outcome> unlessItMayStop() {
+        return steps.mayStop()
+                .ask(context, step, List.of(node))
+                .map(no -> no instanceof Outcome.Failed failed
+                        ? Outcome.failed(failed.failure().skippedBy(VxvmStepSentences.IF_QUESTION_IS_SKIPPED))
+                        : no);
+    }
+
     /**
      * Halts or starts an application on the node. Empty once that is done.
      *
@@ -90,6 +99,10 @@ public record NodeRound(
         ApplicationChange change = steps.change(verb, application, context);
         Progress progress = change.check(node);
         if (progress.state() == State.DUE) {
+            Optional<Outcome> no = verb == ApplicationChange.Verb.HALT ? unlessItMayStop() : Optional.empty();
+            if (no.isPresent()) {
+                return no;
+            }
             beforeSending.run();
             progress = change.send(node);
         }

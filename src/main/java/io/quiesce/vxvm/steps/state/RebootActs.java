@@ -25,8 +25,6 @@ final class RebootActs {
     }
 
     static List<PlannedAct> after(LeavePlan plan) {
-        List<PlannedAct> acts = new ArrayList<>(RejoinPlan.afterReboot(plan).acts());
-        acts.add(new PlannedAct(plan.node(), "wait until no volume is resynchronising").ofKind(StepKind.wait));
-        return acts;
+        return RejoinPlan.afterReboot(plan).acts();
     }
 }

@@ -72,7 +72,8 @@ public record RejoinPlan(
                 leave.mounts(),
                 leave.primaries().stream().map(PrimaryMove::point).toList(),
                 LeaveProgress.OUT,
-                Map.of());
+                Map.of(),
+                leave.mirrors());
         return new RejoinPlan(
                 leave.cluster(),
                 leave.node(),
@@ -113,7 +114,9 @@ public record RejoinPlan(
         Stream<PlannedAct> joining = Stream.of(
                 new PlannedAct(node, "wait until no recovery is in progress").ofKind(StepKind.wait),
                 new PlannedAct(node, "join the cluster" + how));
-        return Stream.concat(joining, back.stream().map(text -> new PlannedAct(node, text)))
+        PlannedAct resync = new PlannedAct(node, "wait until no volume is resynchronising").ofKind(StepKind.wait);
+        return Stream.of(joining, back.stream().map(text -> new PlannedAct(node, text)), Stream.of(resync))
+                .flatMap(acts -> acts)
                 .toList();
     }
 

@@ -22,6 +22,8 @@ public final class VxvmStepSentences {
             "What still runs on the node holds its shared volumes; the drain shows it.";
     public static final String IF_LEAVE_IS_SKIPPED =
             "The run ends as if the node had left, but not cleanly: look at the cluster yourself.";
+    public static final String IF_QUESTION_IS_SKIPPED =
+            "Only this step is left out. The node does not leave until the cluster can spare it.";
     public static final String BECAME_MASTER =
             "The node has become the master since the plan was made, and the plan names nobody to hand the role to.";
 

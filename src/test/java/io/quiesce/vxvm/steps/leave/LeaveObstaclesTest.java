@@ -13,7 +13,6 @@ import io.quiesce.vxvm.steps.Leaving;
 import io.quiesce.vxvm.vcs.Vcs;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,46 +25,38 @@ class LeaveObstaclesTest {
         return LeaveObstacles.of(Leaving.plan(), before);
     }
 
-    private static List<String> obstacles(Reading<Membership> own, Reading<Membership> other) {
-        return obstacles(new BeforeLeave(
-                own, Map.of("vx1", QUIET, "vx2", other), Optional.empty(), read(Leaving.CLOSED), false, List.of()));
+    private static List<String> obstacles(Reading<Membership> own) {
+        return obstacles(new BeforeLeave(own, Optional.empty(), read(Leaving.CLOSED), false, List.of()));
     }
 
     private static List<String> open(Reading<Openness> openness, boolean forced, DrainRow... notAgreed) {
-        return obstacles(new BeforeLeave(QUIET, Map.of(), Optional.empty(), openness, forced, List.of(notAgreed)));
+        return obstacles(new BeforeLeave(QUIET, Optional.empty(), openness, forced, List.of(notAgreed)));
     }
 
     private static List<String> withGroups(Reading<Vcs> groups) {
-        return obstacles(new BeforeLeave(QUIET, Map.of(), Optional.of(groups), read(Leaving.CLOSED), false, List.of()));
+        return obstacles(new BeforeLeave(QUIET, Optional.of(groups), read(Leaving.CLOSED), false, List.of()));
     }
 
     @Test
     void nothingSpeaksAgainstItInAQuietClusterWhoseVolumesAreClosed() {
-        assertThat(obstacles(QUIET, QUIET)).isEmpty();
+        assertThat(obstacles(QUIET)).isEmpty();
         assertThat(withGroups(read(Leaving.vcs("cvm", false, "CVMCluster", "ONLINE"))))
                 .isEmpty();
     }
 
     @Test
     void anUnansweredProbeIsAnObstacle() {
-        assertThat(obstacles(silent(), QUIET)).containsExactly("vx3 could not be asked: no route");
-        assertThat(obstacles(QUIET, silent())).containsExactly("vx2 could not be asked: no route");
+        assertThat(obstacles(Leaving.<Membership>silent())).containsExactly("vx3 could not be asked: no route");
+
         assertThat(withGroups(silent())).containsExactly("VCS could not be asked: no route");
         assertThat(open(silent(), true)).containsExactly("whether all volumes are closed could not be read: no route");
     }
 
     @Test
-    void aSurvivorOutsideTheClusterIsAnObstacle() {
-        assertThat(obstacles(QUIET, read(membership(MembershipState.OUT))))
-                .containsExactly("vx2, which was to stay, is out of the cluster");
-    }
-
-    @Test
-    void anotherReconfigurationIsNamedWithThoseWhoSeeIt() {
+    void anotherReconfigurationIsAnObstacle() {
         Reading<Membership> unquiet = read(membership(MembershipState.MEMBER, 1));
 
-        assertThat(obstacles(unquiet, unquiet))
-                .containsExactly("another reconfiguration is running, as seen from vx3 and vx2");
+        assertThat(obstacles(unquiet)).containsExactly("another reconfiguration is running, as seen from vx3");
     }
 
     @Test

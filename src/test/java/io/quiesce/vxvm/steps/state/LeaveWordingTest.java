@@ -48,6 +48,7 @@ class LeaveWordingTest {
             "vx-2",
             List.of("vx-2", "vx-3"),
             "",
+            List.of(),
             List.of());
 
     private static final LeavePlan BARE = new LeavePlan(
@@ -63,6 +64,7 @@ class LeaveWordingTest {
             "",
             List.of("vb-1"),
             "",
+            List.of(),
             List.of());
 
     private static Lease lease(String runbook) {

@@ -30,7 +30,13 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        LeaveSteps steps = new LeaveSteps(null, settings, null, tries.transcript(), tries.changes(later));
+        LeaveSteps steps = new LeaveSteps(
+                null,
+                settings,
+                null,
+                tries.transcript(),
+                tries.changes(later),
+                (context, step, going) -> Optional.empty());
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(steps, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }
