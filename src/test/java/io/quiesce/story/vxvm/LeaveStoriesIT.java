@@ -152,20 +152,10 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
         StoryRun run = planned(LEAVE);
         hosts.rebootByHand("vb-1");
 
-        run.approve()
-                .asks("Task_ResolveFailure")
-                .because(StepFailureReason.UNEXPECTED_REBOOT)
-                .answer("retry");
-        run.failsAt("Task_HandOverMaster")
-                .because(VxvmFailureReason.NO_SUCCESSOR)
-                .answer("skip");
+        run.approve().failsAt("Task_HaltOtherApplications").because(StepFailureReason.CANNOT_SPARE);
 
-        assertThat(run.failsAt("Task_WaitUntilNodeMayLeave")
-                        .because(VxvmFailureReason.LEAVE_BLOCKED)
-                        .shows("failure")
-                        .toString())
-                .contains("vb-1");
         abandon(run);
+        assertThat(hosts.changes()).isEmpty();
     }
 
     @Test
@@ -278,9 +268,10 @@ class LeaveStoriesIT extends Story<ScriptedVxvm> {
 
     /** Returns a run whose leave is held back by another reconfiguration. */
     private StoryRun heldUpLeave() {
-        StoryRun run = planned(LEAVE);
+        StoryRun run = planned(LEAVE).approve();
+        run.until("the unmount", () -> !hosts.isMounted("vb-2"));
         hosts.fault("vb-1", Fault.OTHER_RECONFIGURATION);
-        run.approve().waitsFor("leave", "reconfiguration");
+        run.waitsFor("leave", "reconfiguration");
         return run;
     }
 

@@ -219,9 +219,10 @@ class VcsStoriesIT extends Story<ScriptedVcs> {
 
     @Test
     void aLeaveWaitsForEachObstacleThatCameAfterThePlan() {
-        StoryRun run = leave();
+        StoryRun run = leave().approve();
+        run.until("the unmount", () -> !hosts.isMounted("vb-2"));
         hosts.fault("vb-1", Fault.OTHER_RECONFIGURATION);
-        run.approve().waitsFor("leave", "another reconfiguration is running");
+        run.waitsFor("leave", "another reconfiguration is running");
 
         hosts.freeze(CVM);
         hosts.fix("vb-1", Fault.OTHER_RECONFIGURATION);

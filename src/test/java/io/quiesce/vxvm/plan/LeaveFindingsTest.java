@@ -194,10 +194,10 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         }
 
         @Test
-        void letsANodePassThatDoesNotAnswerAndIsNoMember() {
+        void asksAboutANodeThatDoesNotAnswerAndIsNoMember() {
             cvm.left("vx3").silent.add("vx3");
 
-            assertThat(graver()).isEmpty();
+            assertOnlyAsks("vx3", RemainingCode.OTHER_NODE_IS_OUT);
             assertInforms("vx3", CvmCode.OUTSIDER_IS_SILENT, "nothing was sent: no route");
         }
 
@@ -266,7 +266,7 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenOneSaysThatItIsOutAndIsCounted() {
             cvm.node("vx4").isOut("user initiated stop");
 
-            assertOnlyBlocks("vx4", CvmCode.OUTSIDER_IS_COUNTED, "out of the cluster", "vx1");
+            assertBlocks("vx4", CvmCode.OUTSIDER_IS_COUNTED, "out of the cluster", "vx1");
         }
 
         @Test
@@ -305,14 +305,14 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
         void blocksWhenCvmRunsOnANodeThatIsNotCounted() {
             cvm.left("vx3").node("vx1").cvmByCfs.put("vx3", true);
 
-            assertOnlyBlocks("vx3", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
+            assertBlocks("vx3", CvmCode.OUTSIDER_WITH_CVM, List.of("vx1"));
         }
 
         @Test
         void blocksWhenCvmRunsOnANodeThatSaysItIsOut() {
             cvm.left("vx3").node("vx3").cvmByCfs.put("vx3", true);
 
-            assertOnlyBlocks("vx3", CvmCode.OUT_BUT_CVM_RUNS);
+            assertBlocks("vx3", CvmCode.OUT_BUT_CVM_RUNS);
         }
 
         @Test
@@ -322,8 +322,10 @@ class LeaveFindingsTest extends VxvmFindingAssertions {
 
             assertThat(graver())
                     .containsExactly(
-                            blocks("vx2", CvmCode.NO_CLUSTER_MANAGER, "vx1"),
-                            needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, "vx1"));
+                            blocks("vx2", CvmCode.NO_CLUSTER_MANAGER, "vx1").ofKind("no cluster manager"),
+                            needsConsent("vx3", CvmCode.NO_CLUSTER_MANAGER, "vx1")
+                                    .ofKind("no cluster manager"),
+                            needsConsent("vx4", RemainingCode.OTHER_NODE_IS_OUT));
         }
 
         @Test

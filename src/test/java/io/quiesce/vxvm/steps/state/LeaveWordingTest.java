@@ -199,7 +199,8 @@ class LeaveWordingTest {
                 .containsExactly(
                         "wait until no recovery is in progress",
                         "join the cluster: VCS brings the group cvm online",
-                        "switch the service group oradb back from vx-2");
+                        "switch the service group oradb back from vx-2",
+                        "wait until no volume is resynchronising");
     }
 
     @Test
@@ -209,6 +210,9 @@ class LeaveWordingTest {
         assertThat(view.others()).isEqualTo("No leave of this node is open: nothing is put back.");
         assertThat(view.steps())
                 .extracting(PlanRow::what)
-                .containsExactly("wait until no recovery is in progress", "join the cluster");
+                .containsExactly(
+                        "wait until no recovery is in progress",
+                        "join the cluster",
+                        "wait until no volume is resynchronising");
     }
 }
