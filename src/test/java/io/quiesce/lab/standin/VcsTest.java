@@ -45,7 +45,7 @@ class VcsTest {
                         + "oradb ora_mnt online local firm\nweb web_mnt online local firm\n");
         assertThat(lab.output("vx-1", "hagrp -resources cvm; hares -dep vxfsckd")
                         .replaceAll(" +", " "))
-                .isEqualTo("cvm_vxconfigd\ncvm_clus\nvxfsckd\n#Group Parent Child\ncvm vxfsckd cvm_clus\n");
+                .isEqualTo("cvm_vxconfigd\nvxattachd\ncvm_clus\nvxfsckd\n#Group Parent Child\ncvm vxfsckd cvm_clus\n");
         assertThat(lab.output("vx-1", "haclus -value EngineShutdown; hasys -state vx-2; hasys -value vx-3 OnGrpCnt"))
                 .isEqualTo("Enable\nRUNNING\n4\n");
         assertThat(lab.output("vx-1", "hagrp -display oradb -attribute Frozen TFrozen SystemList")
