@@ -1,4 +1,4 @@
-"""Sums up the test reports: the slowest classes, the root cause of each failure, and the counts as the last line."""
+"""Sums up the test reports: the slowest classes, the skipped tests, the root cause of each failure, and the counts."""
 import glob
 import re
 import xml.etree.ElementTree as xml
@@ -18,6 +18,7 @@ def main() -> None:
     run = failed = skipped = 0
     classes: list[tuple[float, str]] = []
     failures: list[tuple[str, str]] = []
+    skips: set[str] = set()
     for file in sorted(glob.glob("target/*-reports/TEST-*.xml")):
         suite = xml.parse(file).getroot()
         run += int(suite.get("tests", 0))
@@ -25,12 +26,17 @@ def main() -> None:
         skipped += int(suite.get("skipped", 0))
         classes.append((float(suite.get("time", "0").replace(",", "")), suite.get("name", file)))
         for case in suite.iter("testcase"):
+            for skip in case.findall("skipped"):
+                reason = root_cause(skip.get("message") or skip.text or "")
+                skips.add(f"{case.get('classname')}: {' '.join(reason[:2])}")
             for fault in case.findall("failure") + case.findall("error"):
                 failures.append((f"{case.get('classname')}.{case.get('name')}", fault.text or ""))
 
     print("The slowest twenty classes, in seconds:")
     for seconds, name in sorted(classes, reverse=True)[:20]:
         print(f"{seconds:7.1f} {name}")
+    for line in sorted(skips):
+        print(f"Skipped in {line}")
     for name, trace in failures[:MAX_FAILURES]:
         print(f"Root cause of {name}:", *root_cause(trace), sep="\n    ")
     print(f"{run - failed - skipped} passed, {failed} failed, {skipped} skipped")
