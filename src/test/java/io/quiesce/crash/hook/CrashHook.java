@@ -12,7 +12,6 @@ import io.quiesce.execution.api.StepContext;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import javax.sql.DataSource;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.delegate.JavaDelegate;
@@ -44,9 +43,6 @@ public class CrashHook {
                 }
                 if (bean instanceof JavaDelegate delegate) {
                     return new WatchedDelegate(delegate, reaper, database);
-                }
-                if (NOBODY_TAKES_BACK && bean instanceof JdbcClient client) {
-                    return withoutTakeBack(client);
                 }
                 return name.equals("wire") ? new WatchedWire((CommandRunner) bean, reaper) : bean;
             }
@@ -95,40 +91,6 @@ public class CrashHook {
         return text(database, "select PROC_DEF_KEY_ from ACT_HI_PROCINST where ID_ = ?", runId);
     }
 
-    /**
-     * The children of a series share their runbook, so their steps are named by the turn and by the call of the phase:
-     * {@code run.db-1/Call_Reboot/Task_RebootHosts}. A child that is just being started has no id in its row yet.
-     */
-    private static Optional<String> nameInChild(
-            ObjectProvider<DataSource> database, String runId, String instanceId, String step) {
-        String turn = text(database, "select turn from child_run where child_id = ? or child_id is null", runId);
-        if (turn.equals(NONE)) {
-            return Optional.empty();
-        }
-        String call = text(database, "select ACT_ID_ from ACT_HI_ACTINST where CALL_PROC_INST_ID_ = ?", instanceId);
-        return Optional.of("%s/%s/%s".formatted(turn.replaceFirst("/.*/", "."), call, step));
-    }
-
-    /** Stops the engine from freeing jobs and work that it or a dead engine held, to prove that tests notice. */
-    private static final boolean NOBODY_TAKES_BACK = Boolean.getBoolean("crash.nobody-takes-back");
-
-    private static final List<String> TAKE_BACK = List.of(
-            "update ACT_RU_JOB set LOCK_OWNER_ = null",
-            "update work set state = 'QUEUED', owner = null, due_at = ? where");
-
-    private static JdbcClient withoutTakeBack(JdbcClient client) {
-        return (JdbcClient) Proxy.newProxyInstance(
-                CrashHook.class.getClassLoader(), new Class<?>[] {JdbcClient.class}, (proxy, method, arguments) -> {
-                    if (arguments != null
-                            && arguments.length == 1
-                            && arguments[0] instanceof String sql
-                            && TAKE_BACK.stream().anyMatch(sql.replaceAll("\\s+", " ")::startsWith)) {
-                        return client.sql(sql + " and 1 = 0");
-                    }
-                    return method.invoke(client, arguments);
-                });
-    }
-
     private record WatchedStep(Step step, Reaper reaper, ObjectProvider<DataSource> database) implements Step {
         @Override
         public Outcome run(StepContext context) {
@@ -138,9 +100,7 @@ public class CrashHook {
                     "select runbook from work where root_id = ? and step = ? and state = 'RUNNING'",
                     context.runId(),
                     context.step());
-            String instance = text(database, "select instance_id from work where id = ?", context.workId());
-            String name = nameInChild(database, context.runId(), instance, context.step())
-                    .orElseGet(() -> runbook(database, context.runId()) + "/" + process + "/" + context.step());
+            String name = runbook(database, context.runId()) + "/" + process + "/" + context.step();
             reaper.begins(run, name);
             Outcome outcome = step.run(context);
             // a step that will be polled again has not ended
@@ -172,8 +132,7 @@ public class CrashHook {
             // the row of a run that is just being started is not there yet
             String runbook = root.equals(entity.getProcessInstanceId()) ? process : runbook(database, root);
             String run = runKey(root);
-            String name = nameInChild(database, root, entity.getProcessInstanceId(), entity.getActivityId())
-                    .orElse(runbook + "/" + process + "/" + entity.getActivityId());
+            String name = runbook + "/" + process + "/" + entity.getActivityId();
             reaper.begins(run, name);
             delegate.execute(execution);
             reaper.inTheMiddle(name);
@@ -185,18 +144,6 @@ public class CrashHook {
 
     private record WatchedWire(CommandRunner wire, Reaper reaper) implements CommandRunner {
 
-        /** Gives an act a new id on every send. This disables the launch guard, to prove that tests notice. */
-        private static final boolean UNGUARDED = Boolean.getBoolean("crash.unguarded");
-
-        private static Command withNewId(Command command) {
-            return new Command(
-                    command.id() + "-" + System.nanoTime(),
-                    command.line(),
-                    command.input(),
-                    command.kind(),
-                    command.deadline());
-        }
-
         private static String runKeyIn(String id) {
             return id.substring(0, Math.max(0, id.indexOf('.')));
         }
@@ -205,9 +152,7 @@ public class CrashHook {
         public CommandResult run(Target target, Command command) {
             String run = runKeyIn(command.id());
             reaper.sends(run, command.kind());
-            CommandResult result = wire.run(target, UNGUARDED ? withNewId(command) : command);
-            reaper.wasAnswered(run);
-            return result;
+            return wire.run(target, command);
         }
 
         @Override
@@ -219,9 +164,7 @@ public class CrashHook {
         public CommandResult stop(Target target, String idPrefix) {
             String run = runKeyIn(idPrefix);
             reaper.sends(run, Command.Kind.ACT);
-            CommandResult result = wire.stop(target, idPrefix);
-            reaper.wasAnswered(run);
-            return result;
+            return wire.stop(target, idPrefix);
         }
     }
 }

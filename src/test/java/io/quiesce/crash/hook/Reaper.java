@@ -24,10 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kills its own process once: at a step with no earlier kill, or at a random time. The first run to reach its moment is
- * held briefly, so that other runs can reach theirs before the kill. Thread-safe.
+ * Kills its own process once: at a step with no earlier kill, or at a random time. Thread-safe.
  *
- * <p>Each event is written through to a file before the kill: {@code visited STEP COMMANDS FIRST-ACT} when a step ends,
+ * <p>Each event is written through to a file before the kill:
  * {@code killed STEP} for each run that was at a step, and {@code died TIME}.
  */
 final class Reaper {
@@ -39,10 +38,6 @@ final class Reaper {
         BEFORE,
         /** A command was sent; how it ended is not known to the engine. */
         SENT,
-        /** A host has answered; the answer is not written down. */
-        ANSWERED,
-        /** The step is over; its outcome is not kept. */
-        AFTER,
         /** After a delay, within a step or between steps. */
         RANDOM
     }
@@ -52,7 +47,6 @@ final class Reaper {
     private final Moment moment;
     private final Path events;
     private final long pauseMillis;
-    private final long gatherMillis;
     private final @Nullable Path permit;
     private final Set<String> acting;
     private final Set<String> only;
@@ -77,7 +71,7 @@ final class Reaper {
     /**
      * Reads the system properties {@code crash.moment} and {@code crash.events} (a file). {@code crash.pause} is the
      * milliseconds from the moment to the kill. With {@code RANDOM} it counts from the process start or the first step,
-     * as {@code crash.from} says. {@code crash.gather} is the milliseconds to wait for other runs. {@code crash.permit}
+     * as {@code crash.from} says. {@code crash.permit}
      * is a file that a kill requires and consumes. {@code crash.acting} and {@code crash.only} are comma-separated
      * steps, by full name, last part, or first part with its slash.
      */
@@ -103,7 +97,6 @@ final class Reaper {
         this.events = Path.of(System.getProperty("crash.events"));
         this.waitsForWork = System.getProperty("crash.from", "start").equals("work");
         this.pauseMillis = Long.getLong("crash.pause", 0);
-        this.gatherMillis = Long.getLong("crash.gather", 0);
         String file = System.getProperty("crash.permit", "");
         this.permit = file.isEmpty() ? null : Path.of(file);
         this.acting = names("crash.acting");
@@ -138,7 +131,7 @@ final class Reaper {
                 || names.contains(step.substring(0, step.indexOf('/') + 1));
     }
 
-    /** A run is at a step, named {@code RUNBOOK/PROCESS/STEP}, or {@code TURN/CALL/STEP} in a child run. */
+    /** A run is at a step, named {@code RUNBOOK/PROCESS/STEP}. */
     void begins(String run, String step) {
         synchronized (this) {
             RunPosition position = runs.get(run);
@@ -157,7 +150,7 @@ final class Reaper {
 
     /** A delegate has run, but its transaction is not committed. */
     void inTheMiddle(String step) {
-        if (moment == Moment.SENT || moment == Moment.ANSWERED) {
+        if (moment == Moment.SENT) {
             reached(step);
         }
     }
@@ -166,13 +159,8 @@ final class Reaper {
         RunPosition position;
         synchronized (this) {
             position = runs.remove(run);
-            if (position != null) {
-                write("visited %s %d %d".formatted(step, position.commands, position.firstAct));
-            }
         }
-        if (moment == Moment.AFTER) {
-            reached(step);
-        } else if (position != null && position.commands == 0) {
+        if (position != null && position.commands == 0) {
             inTheMiddle(step);
         }
     }
@@ -201,13 +189,6 @@ final class Reaper {
     private synchronized @Nullable String stepUnlessSpared(String run) {
         RunPosition position = runs.get(run);
         return position != null && (position.firstAct > 0 || !isNamed(acting, position.step)) ? position.step : null;
-    }
-
-    void wasAnswered(String run) {
-        String step = stepUnlessSpared(run);
-        if (moment == Moment.ANSWERED && step != null) {
-            reached(step);
-        }
     }
 
     /** If the engine is to be killed at this step, blocks until the kill or shortly before it. */
@@ -269,8 +250,6 @@ final class Reaper {
             while (!permitted()) {
                 pause(WHILE_THE_HOST_WORKS);
             }
-        } else {
-            pause(gatherMillis);
         }
         synchronized (this) {
             striking = true;

@@ -3,7 +3,7 @@
  * choose the instant.
  *
  * <p>{@code CrashHook} wraps each step, each delegate and the {@code wire} bean. {@code Reaper} ends the process there,
- * for example when a host has answered and the answer is not yet stored.
+ * for example when a command was sent and its answer is not yet stored.
  *
  * <p>The tests put this package into a jar of its own, beside the packaged application. So it may use the application
  * and its libraries, but no other test class.

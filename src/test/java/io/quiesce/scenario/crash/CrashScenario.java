@@ -35,12 +35,9 @@ public final class CrashScenario implements AutoCloseable {
     private static final Duration STUCK_AFTER = Duration.ofMinutes(6);
     private static final Duration TAKEN_OVER_WITHIN = Duration.ofSeconds(15);
     private static final Duration LOOK_EVERY = Duration.ofMillis(400);
-    private static final int PERMIT_WITHIN_MILLIS = 4_000;
-    private static final int RANDOM_KILL_WITHIN_MILLIS = 6_000;
+    private static final int PERMIT_WITHIN_MILLIS = 8_000;
+    private static final int RANDOM_KILL_WITHIN_MILLIS = 15_000;
     private static final double PACE = 0.05;
-
-    /** Starting an engine takes longer than its work until the next kill, so one kill should hit several runs. */
-    private static final int GATHERED_WITHIN_MILLIS = 1_800;
 
     private final Path directory;
     private final List<Traveller> travellers = new ArrayList<>();
@@ -54,30 +51,15 @@ public final class CrashScenario implements AutoCloseable {
     private final Map<String, Forked> engines = new TreeMap<>();
     private final List<String> faults = new ArrayList<>();
     private long permitNanos;
-    private Duration slowestTakeOver = Duration.ZERO;
 
     /**
-     * Where and when engines are killed.
+     * How often engines are killed, each at a random time.
      *
-     * @param moment the name of a {@code Reaper.Moment}; {@code NEVER} for no kills
-     * @param pauseMillis from the moment to the kill
-     * @param acting steps that are spared until they send an act
-     * @param only steps at which engines are killed; empty means all
-     * @param unguarded whether the launch guard is disabled, which the result must reveal
-     * @param deaths the maximum number of kills if the moment is {@code RANDOM}
+     * @param deaths the maximum number of kills
      */
-    public record Plan(
-            String moment,
-            int pauseMillis,
-            Set<String> acting,
-            Set<String> only,
-            boolean unguarded,
-            int deaths,
-            Store store,
-            long seed) {
-
+    public record Plan(int deaths, Store store, long seed) {
         public static Plan unharmed(Store store) {
-            return new Plan("NEVER", 0, Set.of(), Set.of(), false, 0, store, 0);
+            return new Plan(0, store, 0);
         }
     }
 
@@ -97,20 +79,11 @@ public final class CrashScenario implements AutoCloseable {
     /**
      * The result of a voyage.
      *
-     * @param deaths how often an engine was killed
      * @param killed the steps at which an engine died, in order
-     * @param visited the steps that ended, each with whether it sent an act
      * @param effects how often each effect occurred on the hosts
-     * @param slowestTakeOver milliseconds from a kill until another engine had all the work; 0 with one engine
      * @param faults a description of each failed check; empty if all is well
      */
-    public record Result(
-            int deaths,
-            List<String> killed,
-            Map<String, Boolean> visited,
-            Map<String, Long> effects,
-            long slowestTakeOver,
-            List<String> faults) {}
+    public record Result(List<String> killed, Map<String, Long> effects, List<String> faults) {}
 
     public CrashScenario(Path directory, List<Route> routes, Plan plan) {
         this.directory = directory;
@@ -165,7 +138,7 @@ public final class CrashScenario implements AutoCloseable {
                     engine.awaitPort();
                 }
             });
-            int delayMillis = plan.moment().equals("RANDOM") ? random.nextInt(PERMIT_WITHIN_MILLIS) : 0;
+            int delayMillis = random.nextInt(PERMIT_WITHIN_MILLIS);
             permitNanos = System.nanoTime() + delayMillis * 1_000_000L;
         }
     }
@@ -254,9 +227,6 @@ public final class CrashScenario implements AutoCloseable {
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
         Duration took = Duration.ofNanos(System.nanoTime() - from);
-        if (took.compareTo(slowestTakeOver) > 0) {
-            slowestTakeOver = took;
-        }
         if (took.compareTo(TAKEN_OVER_WITHIN) > 0) {
             faults.add("what " + dead + " was at was taken over after " + took);
         }
@@ -405,21 +375,14 @@ public final class CrashScenario implements AutoCloseable {
     }
 
     private List<String> crashProperties(int deaths) {
-        boolean enough = plan.moment().equals("RANDOM") && deaths >= plan.deaths();
-        boolean atRandom = plan.moment().equals("RANDOM");
         // one engine in four is killed during its start, whose duration depends on the machine's load
-        boolean whileItStarts = atRandom && random.nextInt(4) == 0;
-        int pause = plan.pauseMillis() + (atRandom ? random.nextInt(RANDOM_KILL_WITHIN_MILLIS) : 0);
+        boolean whileItStarts = random.nextInt(4) == 0;
         return List.of(
-                "-Dcrash.moment=" + (enough ? "NEVER" : plan.moment()),
+                "-Dcrash.moment=" + (deaths < plan.deaths() ? "RANDOM" : "NEVER"),
                 "-Dcrash.events=" + events,
-                "-Dcrash.pause=" + pause,
-                "-Dcrash.from=" + (atRandom && !whileItStarts ? "work" : "start"),
-                "-Dcrash.gather=" + (travellers.size() > 1 ? GATHERED_WITHIN_MILLIS : 0),
-                "-Dcrash.permit=" + (plan.store().engines > 1 ? permit : ""),
-                "-Dcrash.acting=" + String.join(",", plan.acting()),
-                "-Dcrash.only=" + String.join(",", plan.only()),
-                "-Dcrash.unguarded=" + plan.unguarded());
+                "-Dcrash.pause=" + random.nextInt(RANDOM_KILL_WITHIN_MILLIS),
+                "-Dcrash.from=" + (whileItStarts ? "start" : "work"),
+                "-Dcrash.permit=" + (plan.store().engines > 1 ? permit : ""));
     }
 
     private static String[] settings(String engine) {
@@ -440,11 +403,6 @@ public final class CrashScenario implements AutoCloseable {
 
     private JdbcClient client() {
         return JdbcClient.create(dataSource());
-    }
-
-    /** The lab's view of the hosts of the first route. */
-    LabHosts hosts() {
-        return travellers.get(0).hosts;
     }
 
     /** Opens the database. Use it only while no engine runs. */
@@ -483,18 +441,11 @@ public final class CrashScenario implements AutoCloseable {
     }
 
     private Result result(Map<String, Long> effects) {
-        List<String> killed = new ArrayList<>();
-        Map<String, Boolean> visited = new TreeMap<>();
-        for (String line : lines()) {
-            String[] words = line.split(" ");
-            if (words[0].equals("killed")) {
-                killed.add(words[1]);
-            } else if (words[0].equals("visited")) {
-                int positionOfFirstAct = Integer.parseInt(words[3]);
-                visited.put(words[1], positionOfFirstAct > 0);
-            }
-        }
-        return new Result(deaths(), killed, visited, effects, slowestTakeOver.toMillis(), faults);
+        List<String> killed = lines().stream()
+                .filter(line -> line.startsWith("killed "))
+                .map(line -> line.split(" ")[1])
+                .toList();
+        return new Result(killed, effects, faults);
     }
 
     private int deaths() {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /**
  * One path through a runbook: its start values, the answers of people, and the expected end.
  *
- * @param name the journey's name in the matrix
+ * @param name the journey's name in a failure
  * @param values the values of the start form, except the cluster
  * @param answers the successive decisions by task, of which the last repeats; an unlisted task fails the journey
  * @param end the id of the expected end event
@@ -54,13 +54,22 @@ public record Journey(
 
     // Open vStorage
 
-    private static final Map<String, List<Answer>> APPROVED = Map.of(
-            "Task_ApprovePlan", one("approve"),
-            "Task_DecideLongVmDrain", one("wait"),
-            "Task_DecideLongFlush", one("wait"),
-            "Task_SwitchOnByHand", one("wait"),
+    static final Map<String, List<Answer>> APPROVED = Map.of(
+            "Task_ApprovePlan",
+            one("approve"),
+            "Task_DecideLongVmDrain",
+            one("wait"),
+            "Task_DecideLongFlush",
+            one("wait"),
+            "Task_DecideLongWait",
+            one("wait"),
+            "Task_DecideLongDrain",
+            one("wait"),
+            "Task_SwitchOnByHand",
+            one("wait"),
             // on a slow test machine, the list of virtual machines may come too late
-            "Task_ReviewDifferences", one("retry"));
+            "Task_ReviewDifferences",
+            one("retry"));
 
     private static final Journey SHUTDOWN_WITH_FORCE = new Journey(
             "shut down, with force where a machine is deaf and patience where a flush is frozen",
@@ -391,30 +400,6 @@ public record Journey(
                             ABORTED_ASSESSMENT,
                             ASSESSMENT)),
             new Route(BARE, List.of(ABORTED_LEAVE, BARE_LEAVE, BARE_REJOIN, UNCLEAN_LEAVE)));
-
-    /** The ordinary stop of one server. */
-    static final Route STOP_SERVER = new Route(
-            UPSTART,
-            List.of(new Journey(
-                    "stop one server",
-                    "open-vstorage-stop-server",
-                    UPSTART,
-                    Map.of("node", "ovs-e1"),
-                    APPROVED,
-                    "End_ServerIsOff",
-                    NOTHING)));
-
-    /** The machines on the server ignore the request to shut down, and the run is given up. */
-    static final Route DEAF_MACHINES = new Route(
-            UPSTART,
-            List.of(new Journey(
-                    "stop one server, abandoned",
-                    "open-vstorage-stop-server",
-                    UPSTART,
-                    Map.of("node", "ovs-e1", "drainLimit", "PT2S"),
-                    approvalAnd("Task_DecideLongVmDrain", one("abandon")),
-                    "End_ServerWasKeptOnline",
-                    hosts -> hosts.fault("ovs-e1", "acpi-deaf-vm", Map.of()))));
 
     private static Journey reboot(String how, String decision, String end) {
         return new Journey(

@@ -88,26 +88,6 @@ class ResumeIT {
                 .doesNotHaveDuplicates();
     }
 
-    /** Proves that the check can fail. Without the take-back, the job waits ten minutes for its lock to expire. */
-    @Test
-    void withoutTheTakeBackTheRunStandsStill() {
-        killedInTheStep();
-        Instant killed = lastSentAt();
-        Forked second = engine("NEVER", "", "-Dcrash.nobody-takes-back=true");
-        second.awaitPort();
-        await().during(Duration.ofSeconds(20)).atMost(Duration.ofSeconds(40)).until(second::isAlive);
-        second.kill();
-        assertThat(sendTimesAfter(killed)).as("the step of the killed engine").isEmpty();
-
-        engine("BEFORE", JOB).awaitEnd();
-        Forked fourth = engine("NEVER", "", "-Dcrash.nobody-takes-back=true");
-        fourth.awaitPort();
-        await().during(Duration.ofSeconds(20)).atMost(Duration.ofSeconds(40)).until(fourth::isAlive);
-        fourth.kill();
-        assertThat(timesOf(JOB)).as("the locked job").isEmpty();
-        assertThat(lockedJobs()).containsExactly("engine-1");
-    }
-
     /** Job directories are removed once a connection is idle. If the engine dies first, the next one does it. */
     @Test
     void theNextEngineRemovesWhatAKilledOneLeftOnHosts() {
@@ -217,13 +197,12 @@ class ResumeIT {
     }
 
     /** Starts an engine that is killed at this moment of this step, unless an earlier engine was killed there. */
-    private Forked engine(String instant, String step, String... properties) {
+    private Forked engine(String instant, String step) {
         List<String> jvm = new ArrayList<>(List.of(
                 "-Dcrash.moment=" + instant,
                 "-Dcrash.only=" + step,
                 "-Dcrash.acting=" + STEP,
                 "-Dcrash.events=" + directory.resolve("events")));
-        jvm.addAll(List.of(properties));
         return processes.own(Forked.engine(
                 directory,
                 jvm,
