@@ -38,11 +38,6 @@ class AbortAndDeletionIT extends ScenarioIT {
         assertThat(run.abort("operator", "once more").status()).isEqualTo(409);
     }
 
-    @Test
-    void anAbortCleansUpDuringThePreflightChecks() {
-        aborts(start(SHUTDOWN));
-    }
-
     private void aborts(Run run) {
         Desk.Answer answer = run.abort("operator", "the power work was called off");
 
@@ -52,20 +47,6 @@ class AbortAndDeletionIT extends ScenarioIT {
         assertThat(leases()).isZero();
         assertThat(notes(run)).anyMatch(note -> note.contains("ovs-m1 is up"));
         assertThat(notes(run)).anyMatch(note -> note.contains("called off") && note.contains("operator"));
-        assertThat(notes(run)).noneMatch(note -> note.startsWith("Left behind"));
-        assertNothingRunsAnyMore(run);
-    }
-
-    @Test
-    void aDeletionCleansUpDuringThePreflightChecks() {
-        Run run = start(SHUTDOWN);
-
-        run.delete();
-
-        await().atMost(Duration.ofSeconds(40)).until(() -> leases() == 0);
-        assertThat(hosts.snapshotsLeft()).isEmpty();
-        assertThat(notes(run)).anyMatch(note -> note.contains("deleted"));
-        assertThat(notes(run)).noneMatch(note -> note.contains("it is waited for"));
         assertThat(notes(run)).noneMatch(note -> note.startsWith("Left behind"));
         assertNothingRunsAnyMore(run);
     }

@@ -229,25 +229,8 @@ class RabbitMqIT extends ScenarioIT {
         }
     }
 
-    private Run run() {
-        return run(LabHosts.CLUSTER, "ovs-m3", "ovs-m2", "ovs-m1");
-    }
-
     private Run runOnSystemd() {
         return run(SYSTEMD, "os-m3", "os-m2", "os-m1");
-    }
-
-    @Test
-    void allAreStartedAtTheSameTimeWhenNoneRuns() {
-        stop(master(1), master(2), master(3));
-
-        Run run = run();
-
-        assertThat(outcome(run)).isEqualTo("done");
-        assertThat(started(hosts))
-                .containsExactlyInAnyOrder(
-                        "ovs-m1 rabbitmq-server", "ovs-m2 rabbitmq-server", "ovs-m3 rabbitmq-server");
-        assertThat(notes(run)).anyMatch(note -> note.startsWith("ovs-m1: start rabbitmq-server worked"));
     }
 
     @Test

@@ -1,28 +1,64 @@
-package io.quiesce.scenario.openvstorage;
+package io.quiesce.story.openvstorage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quiesce.Part;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
-import io.quiesce.scenario.browser.SharedRunIT;
+import io.quiesce.story.ScriptedOpenVStorage;
+import io.quiesce.story.Story;
+import io.quiesce.story.StoryRun;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** Tests refusals while a run waits for approval: their messages, and that no other run is created. */
-@Tag(Part.LAB)
-class RefusalIT extends SharedRunIT {
+class RefusalStoriesIT extends Story<ScriptedOpenVStorage> {
+
+    private static final String RUNBOOK = "open-vstorage-shutdown";
+
+    @LocalServerPort
+    private int port;
 
     private Run run;
 
-    @Override
-    public void happens() {
-        run = start(SHUTDOWN);
-        run.awaitTask("Task_ApprovePlan");
+    RefusalStoriesIT() {
+        super(ScriptedOpenVStorage::new);
+    }
+
+    @BeforeEach
+    void aRunWaitsForItsApproval() {
+        StoryRun waiting = start(RUNBOOK);
+        waiting.asks("Task_ApprovePlan");
+        run = new Run(port, waiting.id(), hosts.name());
+    }
+
+    private Map<String, Object> values() {
+        return Map.of("cluster", hosts.name(), "reason", "power work");
+    }
+
+    private Desk.Answer startAs(String person, Map<String, Object> values) {
+        return new Desk(port, person).start(RUNBOOK, values);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    node | ''     | 'node' is missing
+                    node | ovs-m9 | no node 'ovs-m9'
+                    vms  | kill   | expected stop or refuse
+                    """)
+    void aStopOfAServerWithAWrongVariableIsRefused(String variable, String value, String sentence) {
+        Desk.Answer answer =
+                tryToStart("open-vstorage-stop-server", Run.with(Map.of("node", "ovs-e1"), variable, value));
+
+        assertThat(answer.ok()).isFalse();
+        assertThat(answer.message()).contains(sentence);
     }
 
     @AfterEach
@@ -32,7 +68,8 @@ class RefusalIT extends SharedRunIT {
                         .body())
                 .hasSize(1);
         assertThat(run.tasks()).containsExactly("Task_ApprovePlan");
-        assertThat(leases()).isEqualTo(1);
+        assertThat(jdbc.sql("select count(*) from lease").query(Long.class).single())
+                .isEqualTo(1);
     }
 
     @ParameterizedTest
@@ -50,7 +87,7 @@ class RefusalIT extends SharedRunIT {
                     nodes           | all           | does not know the variable 'nodes'
                     """)
     void aStartWithAWrongVariableIsRefusedWithASentence(String variable, String value, String sentence) {
-        Desk.Answer answer = tryToStart("operator", Run.with(SHUTDOWN, variable, value));
+        Desk.Answer answer = startAs("operator", Run.with(values(), variable, value));
 
         assertThat(answer.ok()).isFalse();
         assertThat(answer.message()).contains(sentence);
@@ -58,17 +95,17 @@ class RefusalIT extends SharedRunIT {
 
     @Test
     void aStartWithoutAnyVariableIsRefused() {
-        assertThat(tryToStart("operator", Map.of()).message()).contains("'cluster' is missing");
+        assertThat(startAs("operator", Map.of()).message()).contains("'cluster' is missing");
     }
 
     @Test
     void aSecondRunOnTheClusterIsRefusedAndToldWhoHoldsItSinceWhen() {
-        Desk.Answer answer = tryToStart("operator", SHUTDOWN);
+        Desk.Answer answer = startAs("operator", values());
 
         assertThat(answer.ok()).isFalse();
         // "20" is the beginning of the year
         assertThat(answer.message())
-                .contains("ovs-lab", "Shut down environment", run.id(), "operator", "started on 20");
+                .contains(hosts.name(), "Shut down environment", run.id(), "operator", "started on 20");
     }
 
     @Test
@@ -97,9 +134,9 @@ class RefusalIT extends SharedRunIT {
 
     @Test
     void peopleWithoutTheRightCanNeitherStartNorDecide() {
-        assertThat(tryToStart("auditor", SHUTDOWN).status()).isEqualTo(403);
-        assertThat(tryToStart("editor", SHUTDOWN).status()).isEqualTo(403);
-        assertThat(tryToStart("nobody", SHUTDOWN).status()).isEqualTo(401);
+        assertThat(startAs("auditor", values()).status()).isEqualTo(403);
+        assertThat(startAs("editor", values()).status()).isEqualTo(403);
+        assertThat(startAs("nobody", values()).status()).isEqualTo(401);
         assertThat(run.answer("auditor", "Task_ApprovePlan", Map.of("decision", "approve"))
                         .ok())
                 .isFalse();
