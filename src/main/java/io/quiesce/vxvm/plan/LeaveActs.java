@@ -16,8 +16,7 @@ final class LeaveActs {
 
     static List<PlannedAct> of(LeavePlan plan) {
         String node = plan.node();
-        List<PlannedAct> acts = new ArrayList<>();
-        halting(plan).forEach(text -> acts.add(new PlannedAct(node, text)));
+        List<PlannedAct> acts = new ArrayList<>(haltingActs(plan));
         acts.add(new PlannedAct(node, "wait until nobody uses a shared volume").ofKind(StepKind.wait));
         for (PrimaryMove primary : plan.primaries()) {
             acts.add(new PlannedAct(primary.toNode(), "become CFS primary of " + primary.point()));
@@ -33,6 +32,10 @@ final class LeaveActs {
         acts.add(new PlannedAct(survivors, "prove from here, and from the node, that it has left")
                 .ofKind(StepKind.check));
         return List.copyOf(acts);
+    }
+
+    static List<PlannedAct> haltingActs(LeavePlan plan) {
+        return halting(plan).map(text -> new PlannedAct(plan.node(), text)).toList();
     }
 
     private static Stream<String> halting(LeavePlan plan) {

@@ -18,6 +18,7 @@ public enum LeaveCode implements FindingCode {
     WITHOUT_MONITOR("No cluster monitor controls CVM here: vxclustadm stopnode is called itself."),
     MASTER_UNCLEAR("nodestate and vxdctl contradict each other about whether the node is the master."),
     NO_SUCCESSOR("The node is the master, and no other member with an enabled vxconfigd can take the role."),
+    HAS_LEFT("An earlier run has taken the node out of the cluster. This run goes on from there."),
     NOT_A_MEMBER("The node is {state}: there is nothing that it could leave.", "state"),
     SECOND_PROBE_FAILED("The node did not answer a second time: {reason}.", "reason"),
     RECONFIGURED(

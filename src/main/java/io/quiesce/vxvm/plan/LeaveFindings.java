@@ -8,6 +8,7 @@ import io.quiesce.command.Reading;
 import io.quiesce.command.Reading.NotRead;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.vxvm.cluster.Actor;
 import io.quiesce.vxvm.cluster.BeforeReboot;
 import io.quiesce.vxvm.cluster.Member;
@@ -38,6 +39,18 @@ public final class LeaveFindings {
         rules.findings.addAll(new ClusterFindings(cluster, survey.node(), true, survey.looks()).all());
         Member.joinedAmong(survey.looks()).forEach(rules::checkSecondLook);
         survey.leaving().asOptional().ifPresent(member -> rules.checkNode(cluster, member));
+        rules.checkApplications();
+        return rules.findings.stream().sorted().distinct().toList();
+    }
+
+    /** The findings for a node that has left already: the others must be able to spare it, and it must be able to join. */
+    static List<Finding> afterLeave(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+        LeaveFindings rules = new LeaveFindings(survey, plan);
+        rules.findings.addAll(RemainingFindings.obstacles(cluster, List.of(survey.node()), survey.looks()));
+        JoinFindings.of(cluster, survey.node(), survey.looks(), true).stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
+                .forEach(rules.findings::add);
+        rules.findings.add(informs(survey.node(), LeaveCode.HAS_LEFT));
         rules.checkApplications();
         return rules.findings.stream().sorted().distinct().toList();
     }

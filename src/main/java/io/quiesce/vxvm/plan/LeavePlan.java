@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The plan for taking one node out of its cluster, made from live probes.
@@ -96,8 +97,9 @@ public record LeavePlan(
                 cluster.name(),
                 survey.node(),
                 host,
-                leaving.map(Member::actor).orElse(Actor.UNCLEAR),
-                vcs.flatMap(Vcs::cvm).map(ServiceGroup::name).orElse(""),
+                leaving.map(it -> it.membership().isMember() ? it.actor() : Actor.forJoin(it, survivors))
+                        .orElse(Actor.UNCLEAR),
+                cvmGroup(leaving, survivors),
                 vcs.map(it -> moves(it, host, survivors, switchGroups)).orElse(List.of()),
                 cluster.applications().stream()
                         .map(Application::name)
@@ -110,6 +112,18 @@ public record LeavePlan(
                 leaving.map(it -> it.membership().reason()).orElse(""),
                 recovering(survey),
                 Member.layoutOf(survivors).currentMirrors());
+    }
+
+    /** VCS may be stopped on a node that has left already, so the members name the group then. */
+    private static String cvmGroup(Optional<Member> leaving, List<Member> survivors) {
+        return leaving.stream()
+                .flatMap(node -> node.membership().isMember()
+                        ? Stream.of(node)
+                        : Stream.concat(Stream.of(node), survivors.stream()))
+                .flatMap(member -> member.cvmGroup().stream())
+                .map(ServiceGroup::name)
+                .findFirst()
+                .orElse("");
     }
 
     private static List<Member> survivors(Cluster cluster, LeaveSurvey survey) {
@@ -194,6 +208,11 @@ public record LeavePlan(
     @Override
     public List<PlannedAct> acts() {
         return LeaveActs.of(this);
+    }
+
+    /** Returns the rows that remain for a node that has left already. */
+    public List<PlannedAct> haltingActs() {
+        return LeaveActs.haltingActs(this);
     }
 
     public Target target() {

@@ -41,7 +41,7 @@ public record LeaveSurvey(
     }
 
     /** Returns the probe results of all nodes, the leaving one too. */
-    Map<String, Reading<Member>> looks() {
+    public Map<String, Reading<Member>> looks() {
         Map<String, Reading<Member>> looks = new TreeMap<>(others);
         looks.put(node, leaving);
         return looks;

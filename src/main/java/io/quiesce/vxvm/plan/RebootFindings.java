@@ -19,15 +19,21 @@ public final class RebootFindings {
 
     private RebootFindings() {}
 
-    /** All findings, the gravest first. */
-    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan) {
+    /**
+     * All findings, the gravest first.
+     *
+     * @param hasLeft whether an earlier run has taken the node out of the cluster, and this one finishes its reboot
+     */
+    public static List<Finding> of(Cluster cluster, LeaveSurvey survey, LeavePlan plan, boolean hasLeft) {
         Optional<Finding> engine = survey.leaving()
                 .asOptional()
                 .flatMap(Member::vcs)
                 .filter(vcs -> !vcs.allowsLocalStop())
                 .map(vcs -> Finding.blocks(cluster.name(), VcsCode.ENGINE_MAY_NOT_STOP, vcs.engineShutdown()));
-        Stream<Finding> ofLeave = LeaveFindings.of(cluster, survey, plan).stream()
-                .filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
+        Stream<Finding> ofLeave = (hasLeft
+                        ? LeaveFindings.afterLeave(cluster, survey, plan)
+                        : LeaveFindings.of(cluster, survey, plan))
+                .stream().filter(finding -> !ONLY_OF_A_LEAVE.contains(finding.code()));
         return Stream.concat(engine.stream(), ofLeave).sorted().toList();
     }
 }

@@ -53,7 +53,7 @@ public record MembershipResults(
                         .node(node, "not restored")
                         .remedy(new Remedy(rejoin, node))
                         .advice("Put back the groups, mounts and applications that its leave took.")
-                        .as(WARNING, "%s is a member again, but no rejoin has restored it.".formatted(node)));
+                        .as(WARNING, "%s is a member, but what a leave took from it is not back.".formatted(node)));
             }
         });
         return results;

@@ -8,7 +8,6 @@ import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.vxvm.plan.LeavePlan;
-import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
@@ -28,11 +27,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class HaltOtherApplications implements Step {
 
-    private final LeaveRecords records;
     private final LeaveSteps steps;
 
-    HaltOtherApplications(LeaveRecords records, LeaveSteps steps) {
-        this.records = records;
+    HaltOtherApplications(LeaveSteps steps) {
+
         this.steps = steps;
     }
 
@@ -44,9 +42,7 @@ final class HaltOtherApplications implements Step {
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
                 Optional<Outcome> unfinished = round.change(
-                        Verb.HALT,
-                        application,
-                        () -> records.change(round.runId(), record -> record.withApplication(application.name())));
+                        Verb.HALT, application, () -> round.take(record -> record.withApplication(application.name())));
                 if (unfinished.isPresent()) {
                     return unfinished.get();
                 }

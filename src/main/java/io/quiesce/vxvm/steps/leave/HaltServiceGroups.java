@@ -69,7 +69,7 @@ final class HaltServiceGroups implements Step {
         if (no.isPresent()) {
             return no.get();
         }
-        records.change(round.runId(), record -> record.withGroup(move));
+        round.take(record -> record.withGroup(move));
         if (vcs.isMoving(group, host)) {
             return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
         }

@@ -21,6 +21,7 @@ import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.plan.LeaveProof;
 import io.quiesce.vxvm.plan.LeaveWait;
 import io.quiesce.vxvm.steps.state.AgreedUse;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.HeldVolumes;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
@@ -74,7 +75,7 @@ final class LeaveCluster implements Step {
         LeaveRecord record = records.of(context.runId());
         Reading<Membership> membership = round.readMembership();
         if (LeaveProof.isOut(membership).orElse(false)) {
-            records.change(context.runId(), before -> before.withLeave(LeaveProgress.OUT));
+            round.take(before -> before.withMirrors(plan.mirrors()).withLeave(LeaveProgress.OUT));
             steps.recordWait(context, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
@@ -146,9 +147,11 @@ final class LeaveCluster implements Step {
         // each survivor counts the recovered blocks of the whole cluster; the second is a spare
         List<String> counting = plan.survivors().stream().limit(2).toList();
         Map<String, Map<String, Long>> recovered = round.members().recoveredBlocks(plan.cluster(), counting);
-        records.change(round.runId(), before -> before.withRecovered(recovered)
-                .withMirrors(plan.mirrors())
-                .withLeave(LeaveProgress.ASKED));
+        if (round.context().approvedPlan(SurveyedLeave.class).detachesMirrors()) {
+            steps.nodeChanges().takeMirrors(round.context(), plan.node());
+        }
+        round.take(before ->
+                before.withRecovered(recovered).withMirrors(plan.mirrors()).withLeave(LeaveProgress.ASKED));
         transcript.passesPointOfNoReturn(round.runId(), plan.node());
         round.note("%s is asked to leave %s; from here on there is no way back".formatted(plan.node(), plan.cluster()));
     }
@@ -182,6 +185,8 @@ final class LeaveCluster implements Step {
 
     private void takeBack(NodeRound round, LeavePlan plan) {
         records.change(round.runId(), before -> before.withLeave(LeaveProgress.NOT_ASKED));
+        round.isBack(ChangeKind.MEMBERSHIP, "");
+        round.isBack(ChangeKind.MIRRORS, "");
         transcript.clearPointOfNoReturn(round.runId());
         round.note("%s has not taken the request to leave".formatted(plan.node()));
     }

@@ -17,13 +17,19 @@ import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.LeaveFindings;
 import io.quiesce.vxvm.plan.LeavePlan;
+import io.quiesce.vxvm.plan.LeaveProof;
 import io.quiesce.vxvm.plan.LeaveSurvey;
 import io.quiesce.vxvm.plan.RebootFindings;
 import io.quiesce.vxvm.probes.GroupPrograms;
 import io.quiesce.vxvm.probes.OpenVolumes;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
+import io.quiesce.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveWording;
+import io.quiesce.vxvm.steps.state.NodeChanges;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
+import io.quiesce.vxvm.steps.state.UndoneChanges;
 import io.quiesce.vxvm.volumes.Openness;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +45,12 @@ public final class LeavePlanner {
 
     private final ApprovedPlan plans;
     private final HostCheck hosts;
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
 
-    LeavePlanner(ApprovedPlan plans, HostCheck hosts) {
+    LeavePlanner(ApprovedPlan plans, HostCheck hosts, NodeChanges changes, UndoneChanges undone) {
+        this.changes = changes;
+        this.undone = undone;
         this.plans = plans;
         this.hosts = hosts;
     }
@@ -51,21 +61,37 @@ public final class LeavePlanner {
         Cluster cluster = context.cluster();
         String node = lease.setting("node");
         LeaveSurvey survey = survey(context, cluster, node);
+        undone.close(context, survey.looks());
+        LeaveRecord earlier = reboots ? takenEarlier(cluster, survey) : LeaveRecord.EMPTY;
         LeavePlan plan =
                 LeavePlan.of(cluster, survey, lease.setting("serviceGroups").equals("switch"));
         List<String> answering = Stream.concat(Stream.of(survey.leaving()), survey.others().values().stream())
                 .flatMap(look -> look.asOptional().stream())
                 .map(Member::node)
                 .toList();
-        List<Finding> ofStack =
-                reboots ? RebootFindings.of(cluster, survey, plan) : LeaveFindings.of(cluster, survey, plan);
+        List<Finding> ofStack = reboots
+                ? RebootFindings.of(cluster, survey, plan, earlier.leave() == LeaveProgress.OUT)
+                : LeaveFindings.of(cluster, survey, plan);
+        List<String> applications = Stream.concat(plan.applications().stream(), earlier.applications().stream())
+                .distinct()
+                .toList();
         Map<String, String> lines = Applications.lines(
-                cluster, plan.applications(), one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
+                cluster, applications, one -> reboots ? one.halt() + "\n" + one.start() : one.halt());
         List<Finding> findings = hosts.addTo(ofStack, context, answering, List.of(), lines);
-        SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots);
+        SurveyedLeave surveyed = new SurveyedLeave(plan, findings, reboots, earlier);
         ShownPlan shown =
                 plans.keep(context.runId(), surveyed, step, LeaveWording.view(lease, surveyed, survey.openness()));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
+    }
+
+    /** The progress stays {@code OUT} only if the node is still out. A node that has joined by itself leaves again. */
+    private LeaveRecord takenEarlier(Cluster cluster, LeaveSurvey survey) {
+        LeaveRecord taken = changes.pending(cluster.name(), survey.node())
+                .map(DatedLeaveRecord::record)
+                .orElse(LeaveRecord.EMPTY);
+        boolean isOut = taken.isPastReturn()
+                && LeaveProof.isOut(survey.leaving().map(Member::membership)).orElse(false);
+        return taken.withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
     }
 
     private LeaveSurvey survey(StepContext context, Cluster cluster, String node) {

@@ -115,7 +115,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
-        records.change(round.runId(), record -> record.withPrimary(primary.point()));
+        round.take(record -> record.withPrimary(primary.point()));
         Reading<ActReceipt> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
@@ -125,7 +125,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome takeOffline(NodeRound round, LeavePlan plan, Unmounting.TakeOffline offline) {
         GroupMove move = offline.move();
-        records.change(round.runId(), record -> record.withGroup(move.withoutSwitch()));
+        round.take(record -> record.withGroup(move.withoutSwitch()));
         String notOffline = "The service group %s is not offline on the node.".formatted(move.group());
         if (offline.isMoving()) {
             return round.againOrFailed(notOffline);
@@ -136,7 +136,7 @@ final class UnmountFileSystems implements Step {
     }
 
     private Outcome unmount(NodeRound round, ClusterMount mount) {
-        records.change(round.runId(), record -> record.withMount(mount));
+        round.take(record -> record.withMount(mount));
         Reading<ActReceipt> answer = round.send(Mounts.unmount(mount));
         return round.afterRequest(
                 answer, mount.point() + " could not be unmounted", mount.point() + " is still mounted.");

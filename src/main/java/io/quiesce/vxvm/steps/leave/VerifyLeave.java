@@ -76,6 +76,12 @@ final class VerifyLeave implements Step {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
         NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_LEAVE_IS_SKIPPED);
         Reading<Member> member = round.readMember();
+        if (context.approvedPlan(SurveyedLeave.class).resumes()
+                && LeaveProof.isOut(member.map(Member::membership)).orElse(false)) {
+            // there is no leave to prove, and the next step asks whether the cluster has settled
+            round.note(plan.node() + " is still out of the cluster, as an earlier run left it");
+            return Outcome.done(Map.of("leftCleanly", true));
+        }
         Map<String, Reading<Member>> survivors = round.members().probeEach(plan.cluster(), plan.survivors());
         LeaveVerdict verdict = LeaveProof.of(plan, member, survivors);
         Optional<Instant> cleanSince = cleanSince(recordVerdict(context, plan, verdict));

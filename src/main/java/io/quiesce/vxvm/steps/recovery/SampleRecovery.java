@@ -15,6 +15,7 @@ import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.steps.drain.Drains;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Recovery;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
@@ -79,10 +80,13 @@ public final class SampleRecovery implements Step {
                     .disturbed(NO_ANSWER, "The node had rejoined, but is silent or out of the cluster now.");
         }
         List<DrainRow> rows = new ArrayList<>(RecoveryRows.of(recovery));
-        LeaveRecord leave = records.toUndo(context);
         // while the node is out, the mirrors on its disks cannot return
-        if (members.containsKey(leave.node())) {
-            rows.addAll(RecoveryRows.ofMirrors(members.values(), leave.mirrors()));
+        if (members.containsKey(own.node())) {
+            rows.addAll(RecoveryRows.ofMirrors(
+                    members.values(), records.toUndo(context).mirrors()));
+            if (rows.isEmpty()) {
+                steps.nodeChanges().close(context, own.node(), ChangeKind.MIRRORS, "");
+            }
         }
         if (rows.isEmpty()) {
             context.note(VxvmStepSentences.recoveryIsOver(cluster.name(), recovery));

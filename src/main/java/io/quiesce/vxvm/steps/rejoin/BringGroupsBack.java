@@ -9,6 +9,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
@@ -64,6 +65,7 @@ final class BringGroupsBack implements Step {
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
+            round.isBack(ChangeKind.APPLICATION, name);
         }
         return Outcome.done();
     }

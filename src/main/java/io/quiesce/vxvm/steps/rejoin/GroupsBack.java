@@ -5,6 +5,7 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GROUP_FROZEN;
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.hosts.ActReceipt;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
@@ -36,6 +37,7 @@ final class GroupsBack {
             if (group.isEmpty() || !group.get().isOnline(taken.host())) {
                 return Optional.of(bring(round, taken.host(), move.group(), group));
             }
+            round.isBack(ChangeKind.GROUP, move.group());
         }
         return Optional.empty();
     }

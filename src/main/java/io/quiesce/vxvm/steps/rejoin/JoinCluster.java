@@ -22,6 +22,7 @@ import io.quiesce.vxvm.plan.JoinProof;
 import io.quiesce.vxvm.plan.JoinProof.JoinVerdict;
 import io.quiesce.vxvm.plan.JoinProof.JoinVerdict.NotJoined;
 import io.quiesce.vxvm.steps.recovery.RecoveryRows;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -84,6 +85,7 @@ final class JoinCluster implements Step {
         if (!(verdict instanceof NotJoined notJoined)) {
             // a long act outlives its step, so nothing else removes its job directory
             new Clustering(round.runner()).forgetJoin(round.node());
+            round.isBack(ChangeKind.MEMBERSHIP, "");
             return finish(context, plan.node(), others);
         }
         if (own instanceof Reading.NotRead<Member> silent) {

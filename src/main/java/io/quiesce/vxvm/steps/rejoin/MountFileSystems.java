@@ -7,6 +7,7 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.ActReceipt;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
@@ -73,6 +74,7 @@ final class MountFileSystems implements Step {
                 return round.afterRequest(
                         answer, mount.point() + " could not be mounted", mount.point() + " is not mounted.");
             }
+            round.isBack(ChangeKind.MOUNT, mount.point());
         }
         return Outcome.done();
     }

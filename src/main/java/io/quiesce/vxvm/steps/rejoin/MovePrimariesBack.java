@@ -6,6 +6,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.vxvm.steps.state.ChangeKind;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
@@ -59,6 +60,7 @@ final class MovePrimariesBack implements Step {
                         "The node could not become CFS primary of " + mountPoint,
                         "The node is not the CFS primary of %s.".formatted(mountPoint));
             }
+            round.isBack(ChangeKind.PRIMARY, mountPoint);
         }
         return closeRecord(round, taken);
     }

@@ -18,11 +18,13 @@ import io.quiesce.vxvm.cluster.Actor;
 import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.plan.JoinFindings;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
-import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveWording;
+import io.quiesce.vxvm.steps.state.NodeChanges;
 import io.quiesce.vxvm.steps.state.RejoinPlan;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.steps.state.UndoneChanges;
 import io.quiesce.vxvm.vcs.ServiceGroup;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ import org.springframework.stereotype.Component;
         name = "Run pre-flight checks for rejoin",
         keywords = {"survey", "plan"},
         text = "Checks the node and every member without changing anything, and makes the plan from "
-                + "the record of the last leave.",
+                + "what earlier runs took from the node.",
         sets = {
             @Described.Sets(name = "planHash", text = "the fingerprint of the plan"),
             @Described.Sets(name = "planView", text = "the plan, for the form of Approve plan")
@@ -43,12 +45,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class SurveyBeforeRejoin implements PlanSurvey {
 
-    private final LeaveRecords records;
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
 
-    SurveyBeforeRejoin(LeaveRecords records, ApprovedPlan plans, HostCheck hosts) {
-        this.records = records;
+    SurveyBeforeRejoin(NodeChanges changes, UndoneChanges undone, ApprovedPlan plans, HostCheck hosts) {
+        this.changes = changes;
+        this.undone = undone;
         this.plans = plans;
         this.hosts = hosts;
     }
@@ -64,7 +68,8 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         Cluster cluster = context.cluster();
         String node = lease.setting("node");
         Map<String, Reading<Member>> looks = new ClusterMembers(context).probeAll();
-        Optional<DatedLeaveRecord> lastLeave = records.lastLeave(cluster.name(), node);
+        undone.close(context, looks);
+        Optional<DatedLeaveRecord> lastLeave = changes.pending(cluster.name(), node);
         RejoinPlan plan = plan(cluster, node, looks, lastLeave);
         List<Finding> findings = JoinFindings.of(cluster, node, looks, lastLeave.isPresent());
         List<String> answering = looks.values().stream()
@@ -74,7 +79,10 @@ final class SurveyBeforeRejoin implements PlanSurvey {
         List<String> halted =
                 lastLeave.map(last -> last.record().applications()).orElse(List.of());
         Map<String, String> lines = Applications.lines(cluster, halted, Application::start);
-        SurveyedRejoin surveyed = new SurveyedRejoin(plan, hosts.addTo(findings, context, answering, List.of(), lines));
+        SurveyedRejoin surveyed = new SurveyedRejoin(
+                plan,
+                hosts.addTo(findings, context, answering, List.of(), lines),
+                lastLeave.map(DatedLeaveRecord::record).orElse(LeaveRecord.EMPTY));
         ShownPlan shown = plans.keep(context.runId(), surveyed, this, LeaveWording.view(lease, surveyed));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }

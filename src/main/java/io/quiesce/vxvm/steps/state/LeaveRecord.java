@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param primaries mount points whose CFS primary was moved away from the node
  * @param recovered the number of recovered blocks just before the leave, by survivor and disk group
  * @param mirrors the plexes that were current before the leave, and must be so again after the rejoin
+ * @param listed whether its changes were entered as open changes; false in records of earlier releases
  */
 public record LeaveRecord(
         String node,
@@ -28,10 +29,11 @@ public record LeaveRecord(
         List<String> primaries,
         LeaveProgress leave,
         Map<String, Map<String, Long>> recovered,
-        List<String> mirrors) {
+        List<String> mirrors,
+        boolean listed) {
 
     public static final LeaveRecord EMPTY = new LeaveRecord(
-            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of());
+            "", List.of(), List.of(), List.of(), List.of(), LeaveProgress.NOT_ASKED, Map.of(), List.of(), false);
 
     public LeaveRecord {
         groups = List.copyOf(groups);
@@ -43,38 +45,67 @@ public record LeaveRecord(
     }
 
     public LeaveRecord withNode(String name) {
-        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors);
+        return new LeaveRecord(name, groups, applications, mounts, primaries, leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withGroup(GroupMove group) {
-        return new LeaveRecord(node, added(groups, group), applications, mounts, primaries, leave, recovered, mirrors);
+        return new LeaveRecord(
+                node, added(groups, group), applications, mounts, primaries, leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withApplication(String name) {
-        return new LeaveRecord(node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors);
+        return new LeaveRecord(
+                node, groups, added(applications, name), mounts, primaries, leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withMount(ClusterMount mount) {
         return mounts.stream().anyMatch(known -> known.point().equals(mount.point()))
                 ? this
                 : new LeaveRecord(
-                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors);
+                        node, groups, applications, added(mounts, mount), primaries, leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withPrimary(String point) {
-        return new LeaveRecord(node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors);
+        return new LeaveRecord(
+                node, groups, applications, mounts, added(primaries, point), leave, recovered, mirrors, listed);
     }
 
     public LeaveRecord withLeave(LeaveProgress now) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, now, recovered, mirrors, listed);
     }
 
     public LeaveRecord withRecovered(Map<String, Map<String, Long>> blocks) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, blocks, mirrors, listed);
     }
 
     public LeaveRecord withMirrors(List<String> plexes) {
-        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes);
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, plexes, listed);
+    }
+
+    LeaveRecord asListed() {
+        return new LeaveRecord(node, groups, applications, mounts, primaries, leave, recovered, mirrors, true);
+    }
+
+    /** Adds the changes of a later leave of the same node, and takes over its progress. */
+    LeaveRecord followedBy(LeaveRecord later) {
+        LeaveRecord all = withNode(later.node.isEmpty() ? node : later.node)
+                .withLeave(later.leave)
+                .withMirrors(Stream.concat(mirrors.stream(), later.mirrors.stream())
+                        .distinct()
+                        .toList());
+        for (GroupMove group : later.groups) {
+            all = all.withGroup(group);
+        }
+        for (String application : later.applications) {
+            all = all.withApplication(application);
+        }
+        for (ClusterMount mount : later.mounts) {
+            all = all.withMount(mount);
+        }
+        for (String point : later.primaries) {
+            all = all.withPrimary(point);
+        }
+        return all;
     }
 
     /** Whether this run may have made the node leave. */

@@ -39,13 +39,18 @@ public final class LeaveRecords implements NeededRuns {
         return records.of(runId);
     }
 
-    /** Returns the record that the run undoes: that of the earlier leave during a rejoin, otherwise its own. */
+    /** Returns what the run puts back: what its plan lists of earlier runs, and what it has taken itself. */
     public LeaveRecord toUndo(StepContext context) {
         if (!Originals.isOf(context.lease().runbook(), SurveyedRejoin.REJOIN)) {
-            return of(context.runId());
+            return context.approvedPlan(SurveyedLeave.class).earlier().followedBy(of(context.runId()));
         }
-        String leaveRun = context.approvedPlan(SurveyedRejoin.class).plan().leaveRun();
-        return leaveRun.isEmpty() ? LeaveRecord.EMPTY : of(leaveRun);
+        SurveyedRejoin rejoin = context.approvedPlan(SurveyedRejoin.class);
+        if (rejoin.taken() != null) {
+            return rejoin.taken();
+        }
+        return rejoin.plan().leaveRun().isEmpty()
+                ? LeaveRecord.EMPTY
+                : of(rejoin.plan().leaveRun());
     }
 
     public void change(String runId, UnaryOperator<LeaveRecord> change) {

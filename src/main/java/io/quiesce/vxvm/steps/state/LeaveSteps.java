@@ -37,6 +37,7 @@ public final class LeaveSteps {
     private final Transcript transcript;
     private final SentChanges changes;
     private final MayStop mayStop;
+    private final NodeChanges nodeChanges;
 
     public LeaveSteps(
             Decisions decisions,
@@ -44,17 +45,23 @@ public final class LeaveSteps {
             Drains drains,
             Transcript transcript,
             SentChanges changes,
-            MayStop mayStop) {
+            MayStop mayStop,
+            NodeChanges nodeChanges) {
         this.decisions = decisions;
         this.settings = settings;
         this.drains = drains;
         this.transcript = transcript;
         this.changes = changes;
         this.mayStop = mayStop;
+        this.nodeChanges = nodeChanges;
     }
 
     public NodeRound round(Step step, StepContext context, Target node) {
         return new NodeRound(this, step.name(), context, node, null);
+    }
+
+    public NodeChanges nodeChanges() {
+        return nodeChanges;
     }
 
     MayStop mayStop() {

@@ -29,6 +29,7 @@ import io.quiesce.vxvm.volumes.Openness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,16 @@ public record NodeRound(
 
     public Reading<Openness> readOpenness() {
         return Reading.readable(() -> new OpenVolumes(runner()).read(node));
+    }
+
+    /** Records and opens a change of the run's node, before it is sent. */
+    public void take(UnaryOperator<LeaveRecord> change) {
+        steps.nodeChanges().take(context, change);
+    }
+
+    /** Closes an open change of the node that this round has seen undone. */
+    public void isBack(ChangeKind kind, String name) {
+        steps.nodeChanges().close(context, node.node(), kind, name);
     }
 
     /** Asks whether the cluster can spare the node now. Empty if so; otherwise the outcome that ends the round. */

@@ -24,7 +24,7 @@ final class RebootActs {
         return acts;
     }
 
-    static List<PlannedAct> after(LeavePlan plan) {
-        return RejoinPlan.afterReboot(plan).acts();
+    static List<PlannedAct> after(LeavePlan plan, LeaveRecord earlier) {
+        return RejoinPlan.afterReboot(plan, earlier).acts();
     }
 }

@@ -58,11 +58,11 @@ public record RejoinPlan(
         if (!leave.reboots()) {
             throw ApprovedPlan.refusal(StepFailureReason.NOT_IN_PLAN, "The approved plan has no rejoin.");
         }
-        return afterReboot(leave.plan());
+        return afterReboot(leave.plan(), leave.earlier());
     }
 
-    /** Returns the plan that undoes this leave, once the node has left cleanly. */
-    static RejoinPlan afterReboot(LeavePlan leave) {
+    /** Returns the plan that undoes this leave and what earlier runs took, once the node has left cleanly. */
+    static RejoinPlan afterReboot(LeavePlan leave, LeaveRecord earlier) {
         LeaveRecord taken = new LeaveRecord(
                 leave.node(),
                 leave.moves().stream()
@@ -73,7 +73,8 @@ public record RejoinPlan(
                 leave.primaries().stream().map(PrimaryMove::point).toList(),
                 LeaveProgress.OUT,
                 Map.of(),
-                leave.mirrors());
+                leave.mirrors(),
+                false);
         return new RejoinPlan(
                 leave.cluster(),
                 leave.node(),
@@ -84,7 +85,7 @@ public record RejoinPlan(
                 Membership.USER_INITIATED_STOP,
                 "",
                 "",
-                undoing(taken));
+                undoing(earlier.followedBy(taken)));
     }
 
     public Target target() {

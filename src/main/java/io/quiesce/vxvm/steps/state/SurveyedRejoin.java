@@ -3,9 +3,15 @@ package io.quiesce.vxvm.steps.state;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Surveyed;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The result of the survey before a rejoin. */
-public record SurveyedRejoin(RejoinPlan plan, List<Finding> findings) implements Surveyed.WithPlan {
+/**
+ * The result of the survey before a rejoin.
+ *
+ * @param taken what the run puts back; null in plans of earlier releases, which only name the run of the leave
+ */
+public record SurveyedRejoin(RejoinPlan plan, List<Finding> findings, @Nullable LeaveRecord taken)
+        implements Surveyed.WithPlan {
 
     public static final String REJOIN = "vxvm-rejoin";
 

@@ -14,9 +14,10 @@ import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.status.MembershipResults;
 import io.quiesce.vxvm.status.StorageResults;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
-import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.NodeChanges;
 import io.quiesce.vxvm.steps.state.RejoinPlan;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
+import io.quiesce.vxvm.steps.state.UndoneChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +37,16 @@ public final class CheckMembers implements Step {
     public static final String ASSESS_RECOVERY = "vxvm-assess-recovery";
 
     private final AbsentHosts absent;
-    private final LeaveRecords records;
+    private final NodeChanges changes;
+    private final UndoneChanges undone;
     private final Cautions cautions;
     private final CheckResults results;
 
-    CheckMembers(AbsentHosts absent, LeaveRecords records, Cautions cautions, CheckResults results) {
+    CheckMembers(
+            AbsentHosts absent, NodeChanges changes, UndoneChanges undone, Cautions cautions, CheckResults results) {
         this.absent = absent;
-        this.records = records;
+        this.changes = changes;
+        this.undone = undone;
         this.cautions = cautions;
         this.results = results;
     }
@@ -52,6 +56,7 @@ public final class CheckMembers implements Step {
         String cluster = context.cluster().name();
         Map<String, Reading<Member>> looks = new ClusterMembers(context).probeEach(cluster, absent.answering(context));
         boolean isAnySilent = absent.isAnySilent(context);
+        undone.close(context, looks);
         Set<String> notPutBack = notPutBack(cluster, looks.keySet());
         List<CheckResult> found = new ArrayList<>(
                 new MembershipResults(cluster, looks, isAnySilent, notPutBack, SurveyedRejoin.REJOIN).all());
@@ -63,7 +68,7 @@ public final class CheckMembers implements Step {
 
     private Set<String> notPutBack(String cluster, Set<String> nodes) {
         return nodes.stream()
-                .filter(node -> records.lastLeave(cluster, node)
+                .filter(node -> changes.pending(cluster, node)
                         .filter(leave -> !RejoinPlan.undoing(leave.record()).isEmpty())
                         .isPresent())
                 .collect(Collectors.toSet());

@@ -15,6 +15,7 @@ import io.quiesce.vxvm.steps.leave.MasterHandover.AwaitQuietCluster;
 import io.quiesce.vxvm.steps.leave.MasterHandover.HandRoleTo;
 import io.quiesce.vxvm.steps.leave.MasterHandover.NoSuccessor;
 import io.quiesce.vxvm.steps.leave.MasterHandover.NothingToHandOver;
+import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import java.util.List;
 import java.util.Optional;
@@ -60,10 +61,14 @@ class MasterHandoverTest {
                 Finding.needsConsent("vx3", LeaveCode.PROTOCOL_TOO_OLD, 90, 100).ofKind(LeaveFindings.LEAVES_AS_MASTER);
 
         assertThat(MasterHandover.asApproved(
-                        new SurveyedLeave(Leaving.plan(), List.of(consent), false), master, Optional.empty()))
+                        new SurveyedLeave(Leaving.plan(), List.of(consent), false, LeaveRecord.EMPTY),
+                        master,
+                        Optional.empty()))
                 .isEqualTo(new NothingToHandOver());
         assertThat(MasterHandover.asApproved(
-                        new SurveyedLeave(Leaving.plan(), List.of(), false), master, Optional.empty()))
+                        new SurveyedLeave(Leaving.plan(), List.of(), false, LeaveRecord.EMPTY),
+                        master,
+                        Optional.empty()))
                 .isEqualTo(new NoSuccessor());
     }
 }

@@ -80,11 +80,13 @@ class LeaveWordingTest {
 
     private static PlanView leave(LeavePlan plan, Reading<Openness> openness, Finding... findings) {
         return LeaveWording.view(
-                lease("vxvm-clean-leave"), new SurveyedLeave(plan, List.of(findings), false), openness);
+                lease("vxvm-clean-leave"),
+                new SurveyedLeave(plan, List.of(findings), false, LeaveRecord.EMPTY),
+                openness);
     }
 
     private static PlanView rejoin(RejoinPlan plan) {
-        return LeaveWording.view(lease("vxvm-rejoin"), new SurveyedRejoin(plan, List.of()));
+        return LeaveWording.view(lease("vxvm-rejoin"), new SurveyedRejoin(plan, List.of(), null));
     }
 
     private static RejoinPlan back(Actor actor, String run, List<String> back) {

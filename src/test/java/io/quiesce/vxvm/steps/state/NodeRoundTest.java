@@ -36,7 +36,8 @@ class NodeRoundTest {
                 null,
                 tries.transcript(),
                 tries.changes(later),
-                (context, step, going) -> Optional.empty());
+                (context, step, going) -> Optional.empty(),
+                null);
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(steps, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }

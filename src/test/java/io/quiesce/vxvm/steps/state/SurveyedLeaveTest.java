@@ -26,7 +26,7 @@ class SurveyedLeaveTest {
 
     @Test
     void aRebootHasAnotherHashAndJoinsAfterTheDrawnSteps() {
-        SurveyedLeave reboot = new SurveyedLeave(plan, List.of(), true);
+        SurveyedLeave reboot = new SurveyedLeave(plan, List.of(), true, LeaveRecord.EMPTY);
         List<PlannedAct> acts = reboot.acts();
 
         assertThat(reboot.hash()).isNotEqualTo(plan.hash());

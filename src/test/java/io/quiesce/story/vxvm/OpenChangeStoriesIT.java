@@ -1,0 +1,164 @@
+package io.quiesce.story.vxvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.plan.OpenChange;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.SeriesStory;
+import io.quiesce.story.StoryRun;
+import io.quiesce.vxvm.plan.JoinCode;
+import io.quiesce.vxvm.plan.LeaveCode;
+import io.quiesce.vxvm.plan.RemainingCode;
+import io.quiesce.vxvm.steps.state.VxvmFailureReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+
+/** What a run has taken from a node is listed until somebody puts it back, and a later run finishes the node. */
+class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
+
+    private static final Map<String, Object> NODE = Map.of("node", "vb-2");
+    private static final String BACK = "End_NodeIsBack";
+
+    @Autowired
+    private OpenChanges changes;
+
+    @Autowired
+    @Qualifier("rebootFailureRule")
+    private DecisionRule rule;
+
+    OpenChangeStoriesIT() {
+        super(ScriptedVcs::new);
+    }
+
+    private List<String> open() {
+        return changes.of("vx").stream()
+                .map(change -> (change.kind() + " " + change.name()).strip())
+                .toList();
+    }
+
+    private void assertRestored() {
+        assertThat(hosts.groupsOn("vb-2")).containsExactly(ScriptedVcs.CVM, ScriptedVcs.MOUNT, ScriptedVcs.DATABASE);
+        assertThat(hosts.runs("batch")).isTrue();
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aLeaveOpensEachChangeAndTheRejoinClosesIt() {
+        hosts.disks().exportByNodes(Duration.ofMinutes(1));
+
+        start("vxvm-clean-leave", NODE).approve().endsAt("End_NodeHasLeftCleanly");
+
+        assertThat(open())
+                .containsExactlyInAnyOrder(
+                        "vxvm-group oradb",
+                        "vxvm-group data_mnt",
+                        OpenChange.APPLICATION + " batch",
+                        "vxvm-membership",
+                        "vxvm-mirrors");
+        start("vxvm-rejoin", NODE).approve().endsAt(BACK);
+        assertRestored();
+    }
+
+    @Test
+    void whatAPersonHasPutBackIsClosedByTheNextProbe() {
+        start("vxvm-clean-leave", Map.of("node", "vb-1")).approve().endsAt("End_NodeHasLeftCleanly");
+        hosts.joinByHand("vb-1");
+        hosts.mount("vb-1");
+
+        start("vxvm-rejoin", Map.of("node", "vb-1")).findings().assertHas(JoinCode.JOINED_BY_ITSELF);
+
+        assertThat(open()).containsExactly("vxvm-primary /data");
+    }
+
+    @Test
+    void aSecondRejoinPutsBackWhatTheFirstLeftOut() {
+        start("vxvm-clean-leave", NODE).approve().endsAt("End_NodeHasLeftCleanly");
+        hosts.freeze(ScriptedVcs.DATABASE);
+        StoryRun first = start("vxvm-rejoin", NODE).approve();
+        first.failsAt("Task_BringGroupsBack").answer("abandon");
+        first.endsAt("End_NodeIsBackWithoutItsGroups");
+        assertThat(open()).containsExactlyInAnyOrder("vxvm-group oradb", "application batch");
+
+        hosts.unfreeze(ScriptedVcs.DATABASE);
+        start("vxvm-rejoin", NODE).approve().endsAt(BACK);
+
+        assertRestored();
+    }
+
+    @Test
+    void aRetryInASeriesFinishesANodeThatHasLeftAlready() {
+        hosts.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
+        StoryRun run = start("vxvm-rolling-reboot").approve();
+        child(run, "vb-2").failsAt("Task_CloseGabPorts").answer("abandon");
+        StoryRun.Question question = run.failsAt("Task_RunSeries", "vb-2");
+
+        hosts.fix("vb-2", Fault.CFS_DOES_NOT_STOP);
+        question.answer("retry");
+
+        run.endsAt(DONE);
+        assertThat(hosts.changes("leave")).containsExactly("vb-2", "vb-1");
+        assertThat(hosts.changes("reboot")).containsExactly("vb-2", "vb-1");
+        assertRestored();
+    }
+
+    @Test
+    void aRebootPutsBackWhatAnAbandonedLeaveTook() {
+        hosts.fault("vb-2", Fault.APPLICATION_DOES_NOT_STOP);
+        StoryRun leave = start("vxvm-clean-leave", NODE).approve();
+        leave.failsAt("Task_HaltOtherApplications").answer("abandon");
+        leave.asks("Task_DecidePutBack").answer("leave-as-is");
+        leave.endsAt("End_LeaveWasAbandoned");
+        hosts.fix("vb-2", Fault.APPLICATION_DOES_NOT_STOP);
+
+        StoryRun reboot = start("vxvm-reboot-node", NODE);
+        reboot.findings().assertLacks(LeaveCode.HAS_LEFT);
+        reboot.approve().endsAt(BACK);
+
+        assertRestored();
+    }
+
+    @Test
+    void aNodeIsNotRebootedWhileAnApplicationRunsAgain() {
+        StoryRun run =
+                start("vxvm-reboot-node", Map.of("node", "vb-2", "patch", true)).approve();
+        run.until("the patch", () -> !hosts.changes("patch").isEmpty());
+        hosts.startWorkload("batch");
+
+        StoryRun.Question question = run.failsAt("Task_RebootHosts").because(VxvmFailureReason.APPLICATION_RUNS);
+
+        assertThat(hosts.changes("reboot")).isEmpty();
+        hosts.stopWorkload("batch");
+        question.answer("retry");
+        run.endsAt(BACK);
+    }
+
+    @Test
+    void aSeriesDoesNotGoOnIfANodeThatIsDoneHasFailedSince() {
+        StoryRun run =
+                start("vxvm-rolling-reboot", Map.of("pauseAfterFirst", true)).approve();
+        StoryRun.Question pause = run.asks("Task_ResumeSeries");
+        hosts.disks().fail("vb-2");
+        pause.answer("resume");
+
+        child(run, "vb-1").findings().assertHas(RemainingCode.MIRROR_NOT_CURRENT, "datavol-vb-2", "DISABLED NODEVICE");
+
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+    }
+
+    @Test
+    void theQuestionSaysWhyARequestedRebootCannotBeSkipped() {
+        hosts.fault("vb-2", Fault.IGNORES_SHUTDOWN);
+        StoryRun run = start("vxvm-reboot-node", NODE).approve();
+        run.failsAt("Task_RebootHosts", "vb-2");
+
+        assertThat(rule.whyNot(run.id(), "skip")).isPresent();
+        assertThat(rule.whyNot(run.id(), "abandon")).isEmpty();
+    }
+}
