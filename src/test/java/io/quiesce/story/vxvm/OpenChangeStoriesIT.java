@@ -126,10 +126,12 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
 
     @Test
     void aNodeIsNotRebootedWhileAnApplicationRunsAgain() {
+        hosts.on("install-updates", (node, line) -> {
+            hosts.startWorkload("batch");
+            return hosts.changed("patch", node);
+        });
         StoryRun run =
                 start("vxvm-reboot-node", Map.of("node", "vb-2", "patch", true)).approve();
-        run.until("the patch", () -> !hosts.changes("patch").isEmpty());
-        hosts.startWorkload("batch");
 
         StoryRun.Question question = run.failsAt("Task_RebootHosts").because(VxvmFailureReason.APPLICATION_RUNS);
 
