@@ -82,6 +82,8 @@ public sealed interface CommandResult {
         NOT_HERE,
         /** The command names a secret that cannot be had. */
         NO_SECRET,
+        /** A patch still runs on the node, and no other change is sent beside it. */
+        BUSY,
         /** The caller was told to stop before the command was sent. */
         CANCELLED;
 

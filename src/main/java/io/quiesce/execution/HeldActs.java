@@ -12,6 +12,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -95,6 +96,16 @@ public final class HeldActs {
         return earlierCopy(context, target, job, Duration.ofSeconds(1))
                 .filter(copy -> copy.line().equals(line))
                 .isPresent();
+    }
+
+    /** A change whose end nobody has seen. */
+    public record Unended(String node, String id, String line) {}
+
+    /** Returns the changes of a run that may still run, because they were neither collected nor stopped. */
+    public List<Unended> unended(String runId) {
+        String sql =
+                "select distinct node, command_id as id, line from command where root_id = ? and held = true and kept = true";
+        return jdbc.sql(sql).param(runId).query(Unended.class).list();
     }
 
     /** Whether the change is known to run no longer, with or without an exit code. */

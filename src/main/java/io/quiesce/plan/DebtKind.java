@@ -6,6 +6,7 @@ public enum DebtKind {
     SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
     PROBE_FILES("vPool", "may hold files of a probe", "may hold files of a probe"),
     TAKEN("thing", "was not put back", "were not put back"),
+    OPEN_CHANGES("change", "is still in effect", "are still in effect"),
     DIFFERENT("thing", "is not as before", "are not as before"),
     MACHINES_OFF("virtual machine", "is off", "are off"),
     NODES_ON("node", "stays on", "stay on"),

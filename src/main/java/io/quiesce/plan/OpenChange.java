@@ -23,6 +23,9 @@ public record OpenChange(String node, String kind, String name, String phrase, S
     /** A patch command whose end nobody has seen. The name is the full id of the command. */
     public static final String PATCH = "patch";
 
+    /** Another command that was still running when its run ended. The name is the full id of the command. */
+    public static final String COMMAND = "command";
+
     public static OpenChange of(String node, String kind, String name, String phrase) {
         return new OpenChange(node, kind, name, phrase, "", null);
     }
@@ -37,6 +40,10 @@ public record OpenChange(String node, String kind, String name, String phrase, S
 
     public boolean is(String otherKind) {
         return kind.equals(otherKind);
+    }
+
+    public boolean isRunningCommand() {
+        return is(PATCH) || is(COMMAND);
     }
 
     /** Such as {@code db-1: ledger is stopped}. */

@@ -9,10 +9,12 @@ import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.RunTimes;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.transcript.AbortedRuns;
+import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Transcript;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,7 @@ final class RunEnd {
     private final ChildRuns children;
     private final RunTimes times;
     private final AuditLog audit;
+    private final Debts debts;
 
     RunEnd(
             Leases leases,
@@ -57,7 +60,9 @@ final class RunEnd {
             ReadOnlyEnds readOnly,
             ChildRuns children,
             RunTimes times,
-            AuditLog audit) {
+            AuditLog audit,
+            Debts debts) {
+        this.debts = debts;
         this.leases = leases;
         this.work = work;
         this.transcript = transcript;
@@ -89,7 +94,7 @@ final class RunEnd {
                 Optional<EndEvent> end = endEvent(process, outcome);
                 boolean good = end.flatMap(reached -> ExtensionProperty.of(reached, "result"))
                         .equals(Optional.of("good"));
-                children.keepEnd(runId, outcome, good);
+                children.keepEnd(runId, outcome, good && !leavesOpenChanges(runId));
                 if (good && !lease.settings().containsKey(NodeSelector.NODE)) {
                     times.keep(lease);
                 }
@@ -100,6 +105,12 @@ final class RunEnd {
                 deleted(lease, person.name(), process.getDeleteReason());
             }
         });
+    }
+
+    /** A series must not count a node as done that is not back as it was. */
+    private boolean leavesOpenChanges(String runId) {
+        return debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
+                .anyMatch(debt -> debt.kind() == DebtKind.OPEN_CHANGES);
     }
 
     private void recordEnd(Lease lease, String outcome, String name, boolean good) {

@@ -10,7 +10,7 @@ public enum MemoKind {
     RABBITMQ("rabbit_record"),
     /** The resources that a run took from a node so that the node could leave its cluster, for the rejoin. */
     LEAVE("leave_record"),
-    /** The values that the commands of a diagram use, and the applications that a run has halted, on any stack. */
+    /** The values that the commands of a diagram use, on any stack. */
     DRAWN("drawn_record"),
     /** The results of a run's pre-flight checks or status checks. */
     CHECKS("check_record");

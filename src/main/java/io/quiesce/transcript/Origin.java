@@ -17,6 +17,11 @@ public record Origin(String runId, String workId, String step, String person) {
         return Sha256.of(runId).substring(0, 10) + ".";
     }
 
+    /** Returns the id under which a node knows a change. A full id stays as it is. */
+    public String actId(String node, String id) {
+        return id.startsWith(runPrefix(runId)) ? id : prefix(node) + id;
+    }
+
     /** Returns the prefix of all command ids of this piece of work on a node. */
     String prefix(String node) {
         return runPrefix(runId) + Sha256.of(workId).substring(0, 8) + "." + node + ".";

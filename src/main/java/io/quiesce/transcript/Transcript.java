@@ -63,14 +63,19 @@ public final class Transcript {
                 select 1 from command e
                 where e.root_id = c.root_id and e.command_id = c.command_id and e.outcome = 'exited' and e.no > c.no)""";
 
+    /** Matches acts that are no open change. One that is stays untouched until a probe has seen it end. */
+    private static final String NOT_LEFT_RUNNING =
+            "not exists (select 1 from open_change oc where oc.name = c.command_id and oc.closed_at is null)";
+
     /** Matches acts that no later try needs: none waits for them now, and none may still come to collect them. */
     private static final String NOT_HELD =
             """
-            not exists (
+            %s and not exists (
                 select 1 from command h left join work hw on hw.id = h.work_id
                 where h.command_id = c.command_id
                   and (h.held = true and exists (select 1 from lease l where l.root_id = h.root_id)
-                    or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))""";
+                    or h.work_id <> c.work_id and hw.state not in ('CLOSED', 'CANCELLED')))"""
+                    .formatted(NOT_LEFT_RUNNING);
 
     private static final int MAX_TEXT = 4000;
 
@@ -226,7 +231,8 @@ public final class Transcript {
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
                 where c.kept = true and %s and %s
                   and (c.outcome = 'exited' and w.state in ('CLOSED', 'CANCELLED')
-                    or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED')"""
+                    or (c.outcome is null or c.outcome <> 'not started') and w.state = 'CLOSED'
+                     or exists (select 1 from open_change ended where ended.name = c.command_id))"""
                         .formatted(condition, NOT_HELD);
         return jdbc.sql(sql).param(value).query(Transcript::act).list();
     }
@@ -236,9 +242,9 @@ public final class Transcript {
         String sql =
                 """
                 select distinct c.cluster, c.node, c.command_id from command c join work w on w.id = c.work_id
-                where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s
+                where w.root_id = ? and w.state = 'CANCELLED' and c.kept = true and %s and %s
                 order by c.cluster, c.node, c.command_id"""
-                        .formatted(END_UNKNOWN);
+                        .formatted(END_UNKNOWN, NOT_LEFT_RUNNING);
         return jdbc.sql(sql).param(runId).query(Transcript::act).list();
     }
 

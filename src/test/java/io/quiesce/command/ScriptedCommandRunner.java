@@ -33,6 +33,8 @@ public final class ScriptedCommandRunner implements CommandRunner {
 
     private static final String JOB_DIRECTORY_TEST = "test -d .quiesce/";
 
+    private static final String STILL_RUNS = "job=";
+
     /** One call that reached a node. */
     public record Asked(Target target, Command command) {
         public String line() {
@@ -128,6 +130,10 @@ public final class ScriptedCommandRunner implements CommandRunner {
 
     @Override
     public CommandResult run(Target target, Command command) {
+        if (command.line().startsWith(STILL_RUNS)) {
+            return stillRuns(
+                    target, command.line().lines().findFirst().orElseThrow().substring(STILL_RUNS.length()));
+        }
         boolean act = command.kind().isAct();
         Named name = new Named(target, command.id());
         Rule rule;
@@ -161,6 +167,21 @@ public final class ScriptedCommandRunner implements CommandRunner {
             }
         }
         return result;
+    }
+
+    /** An act runs for as long as its rule lets it time out, unless it was stopped. */
+    private CommandResult stillRuns(Target target, String quotedId) {
+        String id = quotedId.replace("'", "");
+        boolean isStopped =
+                stopped().stream().anyMatch(stop -> stop.target().equals(target) && id.startsWith(stop.id()));
+        boolean runs = !isStopped
+                && asked().stream()
+                        .filter(one -> one.target().equals(target)
+                                && one.command().id().equals(id))
+                        .findFirst()
+                        .filter(one -> run(target, one.command()) instanceof TimedOut)
+                        .isPresent();
+        return new Exited(0, Output.of(runs ? "running\n" : "ended\n"), Output.EMPTY);
     }
 
     @Override

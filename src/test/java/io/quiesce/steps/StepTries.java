@@ -9,6 +9,7 @@ import io.quiesce.execution.HeldActs;
 import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepServices;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
@@ -51,6 +52,10 @@ public final class StepTries {
     /** @param later how much time seems to have passed since each command was sent */
     public SentChanges changes(Duration later) {
         return new SentChanges(new HeldActs(jdbc, transcript), jdbc, clock(later));
+    }
+
+    public OpenChanges openChanges() {
+        return new OpenChanges(jdbc, transcript, Clock.systemUTC());
     }
 
     /** A round of the try with this name, for all nodes. */

@@ -58,6 +58,7 @@ public abstract class Story<C extends ScriptedCluster> {
             "seen_node",
             "controller",
             "caution",
+            "open_change",
             "cluster_state",
             "series",
             "run_time",

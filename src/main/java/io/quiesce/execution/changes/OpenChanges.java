@@ -58,8 +58,10 @@ public final class OpenChanges implements NeededRuns {
 
     /** Call it before the change is sent. Safe to repeat. */
     public void open(StepContext context, OpenChange change) {
-        String runId = context.runId();
-        String cluster = context.lease().cluster();
+        open(context.runId(), context.lease().cluster(), change);
+    }
+
+    public void open(String runId, String cluster, OpenChange change) {
         Remedy remedy = change.remedy();
         String remedyNode = remedy == null ? null : remedy.node();
         transcript.write(() -> {

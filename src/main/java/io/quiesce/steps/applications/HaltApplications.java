@@ -9,9 +9,7 @@ import io.quiesce.inventory.Application;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.HaltedApplication;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +36,13 @@ public final class HaltApplications implements Step {
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
-    private final RunValues records;
+    private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
 
-    HaltApplications(AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds) {
+    HaltApplications(AnyPlan plans, ChosenNodes nodes, StoppedApplications stopped, ApplicationRounds rounds) {
         this.plans = plans;
         this.nodes = nodes;
-        this.records = records;
+        this.stopped = stopped;
         this.rounds = rounds;
     }
 
@@ -54,7 +52,11 @@ public final class HaltApplications implements Step {
         List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
         for (Application application : RunScope.of(context).remainingApplications()) {
             Optional<Outcome> unfinished = rounds.next(
-                            context, Verb.HALT, application, chosen, due -> recordHalt(context, application, due))
+                            context,
+                            Verb.HALT,
+                            application,
+                            chosen,
+                            due -> recordHalt(context, application, due, chosen))
                     .outcome(name(), SKIPPING);
             if (unfinished.isPresent()) {
                 return unfinished.get();
@@ -64,9 +66,8 @@ public final class HaltApplications implements Step {
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
     }
 
-    private void recordHalt(StepContext context, Application application, List<Target> targets) {
+    private void recordHalt(StepContext context, Application application, List<Target> due, List<Target> chosen) {
         plans.require(context, SharedSteps.HALT_APPLICATIONS);
-        targets.forEach(
-                target -> records.halted(context.runId(), new HaltedApplication(target.node(), application.name())));
+        stopped.beforeHalt(context, application, due, chosen);
     }
 }

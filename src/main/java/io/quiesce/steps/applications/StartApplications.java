@@ -10,9 +10,7 @@ import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
-import io.quiesce.steps.support.HaltedApplication;
 import io.quiesce.steps.support.RunScope;
-import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.ArrayList;
@@ -41,15 +39,19 @@ public final class StartApplications implements Step {
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
-    private final RunValues records;
+    private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final SkippedHosts skipped;
 
     StartApplications(
-            AnyPlan plans, ChosenNodes nodes, RunValues records, ApplicationRounds rounds, SkippedHosts skipped) {
+            AnyPlan plans,
+            ChosenNodes nodes,
+            StoppedApplications stopped,
+            ApplicationRounds rounds,
+            SkippedHosts skipped) {
         this.plans = plans;
         this.nodes = nodes;
-        this.records = records;
+        this.stopped = stopped;
         this.rounds = rounds;
         this.skipped = skipped;
     }
@@ -59,13 +61,14 @@ public final class StartApplications implements Step {
         String cluster = plans.of(context.runId()).cluster();
         List<Target> chosen = SkippedHosts.without(
                 skipped.of(context.runId()), nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS)));
-        List<HaltedApplication> halted = records.stillHalted(cluster).last();
+
         List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
+            List<String> halted = stopped.nodesToStart(cluster, application.name());
             List<Target> ran = chosen.stream()
                     .filter(target -> application.mayRunOn(target.node()))
-                    .filter(target -> halted.contains(new HaltedApplication(target.node(), application.name())))
+                    .filter(target -> halted.contains(target.node()))
                     .toList();
             Optional<Outcome> unfinished = start(context, application, ran);
             if (unfinished.isPresent()) {
@@ -83,11 +86,10 @@ public final class StartApplications implements Step {
                 application,
                 targets,
                 due -> plans.require(context, SharedSteps.START_APPLICATIONS));
-        records.started(
-                context.runId(),
-                round.where(State.DONE).stream()
-                        .map(target -> new HaltedApplication(target.node(), application.name()))
-                        .toList());
+        stopped.seenRunning(
+                context,
+                application.name(),
+                round.where(State.DONE).stream().map(Target::node).toList());
         return round.outcome(name(), SKIPPING);
     }
 }

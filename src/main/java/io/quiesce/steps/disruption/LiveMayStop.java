@@ -10,6 +10,7 @@ import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.StackSupport;
@@ -28,8 +29,10 @@ final class LiveMayStop implements MayStop {
 
     private final List<StackSupport> stacks;
     private final Plans plans;
+    private final OpenChangeProbe openChanges;
 
-    LiveMayStop(List<StackSupport> stacks, Plans plans) {
+    LiveMayStop(List<StackSupport> stacks, Plans plans, OpenChangeProbe openChanges) {
+        this.openChanges = openChanges;
         this.stacks = stacks;
         this.plans = plans;
     }
@@ -41,13 +44,16 @@ final class LiveMayStop implements MayStop {
         }
         List<Finding> accepted =
                 plans.of(context.runId()).map(StoredPlan::findings).orElse(List.of());
-        List<Finding> obstacles = stacks.stream()
-                .filter(stack -> stack.stack().equals(context.cluster().stack()))
-                .flatMap(stack -> stack.obstacles(context, going).stream())
-                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
-                        || (finding.severity() == FindingSeverity.NEEDS_CONSENT
-                                && accepted.stream().noneMatch(earlier -> earlier.covers(finding))))
-                .toList();
+        List<Finding> patches = openChanges.runningPatches(context, going);
+        List<Finding> obstacles = !patches.isEmpty()
+                ? patches
+                : stacks.stream()
+                        .filter(stack -> stack.stack().equals(context.cluster().stack()))
+                        .flatMap(stack -> stack.obstacles(context, going).stream())
+                        .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
+                                || (finding.severity() == FindingSeverity.NEEDS_CONSENT
+                                        && accepted.stream().noneMatch(earlier -> earlier.covers(finding))))
+                        .toList();
         if (obstacles.isEmpty()) {
             return Optional.empty();
         }

@@ -11,6 +11,7 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramFindings;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.applications.RunningApplications;
+import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.hosts.HostProbe.InspectedHost;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;
@@ -49,6 +50,7 @@ public final class HostCheck {
     private final PresenceProbe presenceProbe;
     private final PlannedReboots reboots;
     private final NeededSecrets secrets;
+    private final OpenChangeProbe openChanges;
 
     HostCheck(
             ChosenNodes nodes,
@@ -62,7 +64,9 @@ public final class HostCheck {
             RunningApplications applications,
             PresenceProbe presenceProbe,
             PlannedReboots reboots,
-            NeededSecrets secrets) {
+            NeededSecrets secrets,
+            OpenChangeProbe openChanges) {
+        this.openChanges = openChanges;
         this.nodes = nodes;
         this.diagrams = diagrams;
         this.diagramFindings = diagramFindings;
@@ -141,6 +145,8 @@ public final class HostCheck {
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
         findings.addAll(reboots.findings(context, scope, acts, answering));
         findings.addAll(leftOut(scope, runner));
+        going.addAll(rebooting);
+        findings.addAll(openChanges.findings(context, answering, going));
         return findings;
     }
 

@@ -4,6 +4,8 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunValues;
@@ -22,7 +24,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Ends a run's remote processes and removes its job directories and any leftovers that its stack knows about. Reports
+ * Ends a run's remote processes, but for a patch, and removes its job directories and any leftovers that its stack knows about. Reports
  * for each node what remains, or that the node could not be asked. Safe to repeat.
  */
 @Component
@@ -34,6 +36,7 @@ final class CleanUp {
     private final FanOut everywhere;
     private final List<StackSupport> stacks;
     private final RunValues records;
+    private final OpenChanges changes;
 
     CleanUp(
             Transcript transcript,
@@ -41,7 +44,9 @@ final class CleanUp {
             DrainSettings settings,
             @Qualifier("everywhere") FanOut everywhere,
             List<StackSupport> stacks,
-            RunValues records) {
+            RunValues records,
+            OpenChanges changes) {
+        this.changes = changes;
         this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.settings = settings;
@@ -62,7 +67,9 @@ final class CleanUp {
 
     private List<ProcessStop> stopProcesses(StepContext context) {
         String runId = context.runId();
-        List<Target> targets = nodesThatMayBeOn(runId);
+        List<Target> targets = nodesThatMayBeOn(runId).stream()
+                .filter(target -> !isBeingPatched(runId, target))
+                .toList();
         if (targets.isEmpty()) {
             return List.of();
         }
@@ -80,6 +87,14 @@ final class CleanUp {
             stops.add(new ProcessStop(target.node(), result, seen.get(target), asked, unended.contains(target)));
         });
         return stops;
+    }
+
+    /** A stop would kill the patch too, and remove its job directory. The run has started nothing beside it. */
+    private boolean isBeingPatched(String runId, Target target) {
+        return changes.entries(target.cluster()).stream()
+                .anyMatch(entry -> entry.runId().equals(runId)
+                        && entry.change().is(OpenChange.PATCH)
+                        && entry.change().node().equals(target.node()));
     }
 
     private List<Target> nodesThatMayBeOn(String runId) {

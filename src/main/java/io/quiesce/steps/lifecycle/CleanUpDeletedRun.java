@@ -22,13 +22,16 @@ final class CleanUpDeletedRun implements Step {
     private final Leases leases;
     private final List<StackSupport> stacks;
     private final KeepDebts debts;
+    private final StillInEffect stillInEffect;
 
     CleanUpDeletedRun(
             @Qualifier("cleanUpRun") Step cleanUp,
             @Qualifier("reportNodeStates") Step reportNodeStates,
             Leases leases,
             List<StackSupport> stacks,
-            KeepDebts debts) {
+            KeepDebts debts,
+            StillInEffect stillInEffect) {
+        this.stillInEffect = stillInEffect;
         this.cleanUp = cleanUp;
         this.reportNodeStates = reportNodeStates;
         this.leases = leases;
@@ -55,6 +58,7 @@ final class CleanUpDeletedRun implements Step {
         debts.over(runId);
         if (outcome instanceof Outcome.Done) {
             reportNodeStates.run(context);
+            stillInEffect.over(runId);
             if (!leases.isEffectUnknown(runId)) {
                 leases.release(runId);
             }

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Clean up",
         keywords = {"abort", "abandon"},
-        text = "Stops what the run still does on the nodes, and removes what it created there: "
+        text = "Stops what the run still does on the nodes, except a patch, and removes what it created there: "
                 + "snapshots, job directories, test files. The run names what cannot be removed. If a "
                 + "change may still be running, the cluster stays locked until an administrator has "
                 + "checked it.",

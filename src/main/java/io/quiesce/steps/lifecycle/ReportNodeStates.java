@@ -9,6 +9,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.DebtKind;
+import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
@@ -43,6 +44,7 @@ final class ReportNodeStates implements Step {
     private final PresenceProbe presenceProbe;
     private final List<StackSupport> stacks;
     private final Debts debts;
+    private final OpenChangeProbe openChanges;
 
     ReportNodeStates(
             Leases leases,
@@ -50,7 +52,9 @@ final class ReportNodeStates implements Step {
             Transcript transcript,
             PresenceProbe presenceProbe,
             List<StackSupport> stacks,
-            Debts debts) {
+            Debts debts,
+            OpenChangeProbe openChanges) {
+        this.openChanges = openChanges;
         this.leases = leases;
         this.inventory = inventory;
         this.transcript = transcript;
@@ -72,6 +76,9 @@ final class ReportNodeStates implements Step {
         Map<String, NodePresence> presences = new TreeMap<>();
         seen.forEach((target, sighting) -> presences.put(target.node(), presence(sighting)));
         keepDebts(context, presences);
+        if (!presences.isEmpty()) {
+            openChanges.refresh(context, nodesThatAre(NodePresence.UP, presences));
+        }
         stacks.forEach(stack -> stack.notPutBack(runId).ifPresent(context::note));
         Set<String> asked = transcript.powerOffRequests(runId).keySet();
         boolean mayBeOff = presences.entrySet().stream()

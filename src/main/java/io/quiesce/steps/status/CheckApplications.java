@@ -13,8 +13,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.lease.CheckResults;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.Remedy;
-import io.quiesce.steps.support.HaltedApplication;
-import io.quiesce.steps.support.RunValues;
+import io.quiesce.steps.applications.StoppedApplications;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,12 +38,12 @@ import org.springframework.stereotype.Component;
 @Component
 final class CheckApplications implements Step {
 
-    private final RunValues values;
+    private final StoppedApplications stopped;
     private final AbsentHosts absent;
     private final CheckResults results;
 
-    CheckApplications(RunValues values, AbsentHosts absent, CheckResults results) {
-        this.values = values;
+    CheckApplications(StoppedApplications stopped, AbsentHosts absent, CheckResults results) {
+        this.stopped = stopped;
         this.absent = absent;
         this.results = results;
     }
@@ -53,13 +52,14 @@ final class CheckApplications implements Step {
     public Outcome run(StepContext context) {
         Cluster cluster = context.cluster();
         boolean all = "all".equals(context.inputs().get("which"));
-        List<HaltedApplication> halted = values.stillHalted(cluster.name()).last();
+
         Remedy restart = new Remedy(RestartRemedy.of(context), null);
         List<CheckResult> found = new ArrayList<>();
         for (Application application : cluster.applications()) {
+            List<String> halted = stopped.nodesToStart(cluster.name(), application.name());
             List<String> stoppedOn = cluster.nodeNames().stream()
                     .filter(application::mayRunOn)
-                    .filter(host -> halted.contains(new HaltedApplication(host, application.name())))
+                    .filter(halted::contains)
                     .toList();
             if (all || !stoppedOn.isEmpty()) {
                 found.add(ApplicationResult.of(

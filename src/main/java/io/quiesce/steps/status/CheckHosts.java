@@ -11,6 +11,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.CheckResults;
+import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
@@ -55,13 +56,16 @@ final class CheckHosts implements Step {
     private final SeenNodes seen;
     private final AbsentHosts absent;
     private final CheckResults results;
+    private final OpenChangeProbe openChanges;
 
     CheckHosts(
             @Qualifier("everywhere") FanOut everywhere,
             Inventory inventory,
             SeenNodes seen,
             AbsentHosts absent,
-            CheckResults results) {
+            CheckResults results,
+            OpenChangeProbe openChanges) {
+        this.openChanges = openChanges;
         // the sightings are stored after the verdict, which is stricter about "off" than the probe
         this.probe = new PresenceProbe(everywhere, inventory, (target, presence) -> {});
         this.seen = seen;
@@ -87,6 +91,7 @@ final class CheckHosts implements Step {
                 .forEach(host -> seen.saw(new Target(cluster.name(), host), hosts.presence(host)));
         absent.keep(context.runId(), hosts.off(), hosts.silent());
         results.keep(context.runId(), hosts.all());
+        openChanges.refresh(context, absent.answering(context));
         return Outcome.done(Map.of("hostsAnswer", hosts.anyServingHostAnswers()));
     }
 

@@ -26,14 +26,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class RunValues {
 
-    /** How many runs to look back: more than occur between a shutdown and its restart. */
-    private static final int LOOKED_AT = 50;
-
-    private final RunMemos rows;
     private final RecordPerRun<DrawnRecord> records;
 
     public RunValues(RunMemos rows, Leases leases) {
-        this.rows = rows;
+
         this.records = new RecordPerRun<>(rows, MemoKind.DRAWN, leases, DrawnRecord.EMPTY, DrawnRecord.class);
     }
 
@@ -104,23 +100,6 @@ public final class RunValues {
     public void mayComeUp(String runId, String node) {
         if (off(runId).contains(node)) {
             records.change(runId, record -> record.withUp(node));
-        }
-    }
-
-    public void halted(String runId, HaltedApplication application) {
-        records.change(runId, record -> record.withHalted(application));
-    }
-
-    /** The applications that runs on a cluster have halted, and that none has started again since. */
-    public StillHalted stillHalted(String cluster) {
-        return StillHalted.of(rows.latest(MemoKind.DRAWN, cluster, LOOKED_AT).stream()
-                .map(row -> records.read(row.body()))
-                .toList());
-    }
-
-    public void started(String runId, List<HaltedApplication> applications) {
-        if (!applications.isEmpty()) {
-            records.change(runId, record -> record.withStarted(applications));
         }
     }
 

@@ -10,6 +10,7 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DiagramCode;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook;
 import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.applications.StoppedApplications;
 import io.quiesce.steps.plan.DrawnActs;
 import io.quiesce.steps.plan.DrawnPlan;
 import io.quiesce.steps.plan.DrawnRow;
@@ -35,8 +36,16 @@ final class ActsOfDiagram implements DrawnActs {
     private final DeployedDiagram diagrams;
     private final RunValues values;
     private final SentSteps sentSteps;
+    private final StoppedApplications stopped;
 
-    ActsOfDiagram(Leases leases, Inventory inventory, DeployedDiagram diagrams, RunValues values, SentSteps sentSteps) {
+    ActsOfDiagram(
+            Leases leases,
+            Inventory inventory,
+            DeployedDiagram diagrams,
+            RunValues values,
+            SentSteps sentSteps,
+            StoppedApplications stopped) {
+        this.stopped = stopped;
         this.leases = leases;
         this.inventory = inventory;
         this.diagrams = diagrams;
@@ -59,7 +68,7 @@ final class ActsOfDiagram implements DrawnActs {
                 .forEach(script -> findings.add(Finding.informs(script, DiagramCode.SCRIPT_DIFFERS_FROM_SHIPPED)));
         for (DrawnAct act : acts) {
             if (act.bean().equals(SharedSteps.START_APPLICATIONS)) {
-                findings.addAll(values.stillHalted(scope.cluster().name()).findings(act.name()));
+                findings.addAll(stopped.findings(scope.cluster().name(), act.name()));
             }
         }
         List<DrawnRow> rows = withStatus(plan.rows(), acts, sentSteps.of(runId));

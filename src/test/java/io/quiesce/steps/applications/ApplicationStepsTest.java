@@ -7,6 +7,7 @@ import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
@@ -18,9 +19,9 @@ import io.quiesce.command.ScriptedCommandRunner.Asked;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.hosts.ApprovedRun;
-import io.quiesce.steps.support.HaltedApplication;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +54,7 @@ class ApplicationStepsTest {
     }
 
     private HaltApplications haltStep(Duration later) {
-        return new HaltApplications(run.plans, run.nodes, run.records, rounds(later));
+        return new HaltApplications(run.plans, run.nodes, new StoppedApplications(tries.openChanges()), rounds(later));
     }
 
     private Outcome halt(String attempt, Duration later) {
@@ -61,8 +62,21 @@ class ApplicationStepsTest {
     }
 
     private Outcome start(String attempt, Duration later) {
-        return new StartApplications(run.plans, run.nodes, run.records, rounds(later), run.skippedHosts())
+        return new StartApplications(
+                        run.plans,
+                        run.nodes,
+                        new StoppedApplications(tries.openChanges()),
+                        rounds(later),
+                        run.skippedHosts())
                 .run(context(attempt, later));
+    }
+
+    private void wasHalted(String node, String application) {
+        tries.openChanges()
+                .open(
+                        ApprovedRun.ID,
+                        ApprovedRun.CLUSTER,
+                        OpenChange.of(node, OpenChange.APPLICATION, application, "stopped"));
     }
 
     private static Failure failure(Outcome outcome) {
@@ -184,14 +198,15 @@ class ApplicationStepsTest {
         run.skip(failure);
 
         assertThat(halt("after skip", NOW)).isEqualTo(Outcome.done(Map.of("hostsLeftOut", true)));
-        assertThat(run.records.stillHalted(ApprovedRun.CLUSTER).last())
-                .containsExactly(new HaltedApplication("p2", "db"), new HaltedApplication("p2", "web"));
+        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER))
+                .extracting(OpenChange::node, OpenChange::name)
+                .containsExactlyInAnyOrder(tuple("p2", "db"), tuple("p2", "web"));
     }
 
     @Test
     void whatMayRunIsNotStarted() {
-        run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "db"));
-        run.records.halted(ApprovedRun.ID, new HaltedApplication("p2", "db"));
+        wasHalted("p1", "db");
+        wasHalted("p2", "db");
         hosts.when("p1", "db running").exits(127, "", "db: not found");
         hosts.when("p2", "db running").hangs();
 
@@ -204,7 +219,7 @@ class ApplicationStepsTest {
 
     @Test
     void aStartIsWaitedForAlthoughTheApplicationLooksStarted() {
-        run.records.halted(ApprovedRun.ID, new HaltedApplication("p1", "web"));
+        wasHalted("p1", "web");
         hosts.when("web start").hangs();
         assertThat(start("first", NOW)).isInstanceOf(Outcome.Again.class);
         hosts.when("web running").prints("");
@@ -214,6 +229,6 @@ class ApplicationStepsTest {
         hosts.when("web start").prints("");
         assertThat(start("retry", NOW)).isEqualTo(DONE);
         assertThat(copiesOf("web start")).hasSize(1);
-        assertThat(run.records.stillHalted(ApprovedRun.CLUSTER).last()).isEmpty();
+        assertThat(tries.openChanges().of(ApprovedRun.CLUSTER)).isEmpty();
     }
 }

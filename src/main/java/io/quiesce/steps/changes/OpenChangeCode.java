@@ -1,0 +1,29 @@
+package io.quiesce.steps.changes;
+
+import io.quiesce.plan.FindingCode;
+import io.quiesce.plan.FindingTemplate;
+import java.util.List;
+
+/** The findings about what earlier runs have changed and not put back. */
+public enum OpenChangeCode implements FindingCode {
+    STILL_IN_EFFECT("Still in effect from an earlier run: {changes}.", "changes"),
+    PATCH_RUNS("A patch of Quiesce has not been seen to end on this node. Wait for its end: a reboot or a shutdown"
+            + " could leave packages half installed."),
+    COMMAND_RUNS("An earlier run has left a change unfinished: {command}. This run may interrupt it.", "command");
+
+    private final FindingTemplate template;
+
+    OpenChangeCode(String sentence, String... names) {
+        template = new FindingTemplate(sentence, List.of(names));
+    }
+
+    @Override
+    public String prefix() {
+        return "open-change";
+    }
+
+    @Override
+    public FindingTemplate template() {
+        return template;
+    }
+}

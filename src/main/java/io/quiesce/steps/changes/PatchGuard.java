@@ -1,0 +1,131 @@
+package io.quiesce.steps.changes;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.HeldActs;
+import io.quiesce.execution.api.ActGuard;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.hosts.RunningJob;
+import io.quiesce.plan.OpenChange;
+import io.quiesce.power.Power;
+import io.quiesce.transcript.Origin;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/**
+ * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
+ * change, from whichever run or diagram. Thread-safe.
+ */
+@Component
+final class PatchGuard implements ActGuard {
+
+    /** The short id of the command that patches a node. */
+    private static final String PATCH = "patch";
+
+    private final OpenChanges changes;
+
+    PatchGuard(OpenChanges changes) {
+        this.changes = changes;
+    }
+
+    @Override
+    public CommandRunner guarded(StepContext context, Step step) {
+        return new Guarded(context);
+    }
+
+    private final class Guarded implements CommandRunner {
+
+        private final StepContext context;
+
+        Guarded(StepContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public CommandResult run(Target target, Command command) {
+            if (!command.kind().isAct() && !Power.isChange(command)) {
+                return context.runner().run(target, command);
+            }
+            String id = new Origin(context.runId(), context.workId(), context.step(), context.person())
+                    .actId(target.node(), command.id());
+            List<String> patches = changes.on(target.cluster(), List.of(target.node())).stream()
+                    .filter(change -> change.is(OpenChange.PATCH))
+                    .map(OpenChange::name)
+                    .toList();
+            if (patches.contains(id)) {
+                return follow(target, command, id);
+            }
+            for (String patch : patches) {
+                Optional<CommandResult> refusal = refusal(target, command, patch);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
+            return id.endsWith("." + PATCH)
+                    ? begin(target, command, id)
+                    : context.runner().run(target, command);
+        }
+
+        private Optional<CommandResult> refusal(Target target, Command command, String patch) {
+            Reading<Boolean> runs = RunningJob.runs(target, patch, context.runner());
+            if (runs instanceof Reading.NotRead<Boolean> unknown) {
+                // only its BMC can bring a silent node back, and a forced power-off has its own two people
+                return command.kind() == Command.Kind.POWER
+                        ? Optional.empty()
+                        : Optional.of(
+                                unknown.result() instanceof NotStarted
+                                        ? unknown.result()
+                                        : new NotStarted(Reason.BUSY, "a patch may still run there, " + unknown.why()));
+            }
+            if (runs.orElseThrow()) {
+                return Optional.of(new NotStarted(
+                        Reason.BUSY,
+                        "a patch still runs there, and nothing is started beside it. Retry when it has ended"));
+            }
+            close(target, patch);
+            return Optional.empty();
+        }
+
+        private CommandResult begin(Target target, Command command, String id) {
+            changes.open(context, OpenChange.of(target.node(), OpenChange.PATCH, id, "a patch is still running"));
+            CommandResult result = follow(target, command, id);
+            if (result instanceof NotStarted) {
+                close(target, id);
+            }
+            return result;
+        }
+
+        private CommandResult follow(Target target, Command command, String id) {
+            CommandResult result = context.runner().run(target, command);
+            // without an exit code, the package manager may have outlived the shell that started it
+            if (result instanceof CommandResult.Exited
+                    || (HeldActs.hasEnded(result)
+                            && RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))) {
+                close(target, id);
+            }
+            return result;
+        }
+
+        private void close(Target target, String id) {
+            changes.close(context, target.node(), OpenChange.PATCH, id);
+        }
+
+        @Override
+        public void forget(Target target, String id) {
+            context.runner().forget(target, id);
+        }
+
+        @Override
+        public CommandResult stop(Target target, String idPrefix) {
+            return context.runner().stop(target, idPrefix);
+        }
+    }
+}
