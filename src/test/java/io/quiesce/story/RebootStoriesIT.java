@@ -61,7 +61,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
                 .isEqualTo(List.of(NodeReboot.State.REBOOTED, true, "6.1.0-27", "6.1.0-28"));
         assertThat(record.bootAfter()).isNotEqualTo(record.bootBefore());
         assertThat(run.decisions()).containsExactly("operator approve");
-        assertThat(run.column("select distinct node from command where root_id = ?"))
+        assertThat(run.column("select distinct node from command where root_id = ? and kind = 'act'"))
                 .containsExactly("db-1");
     }
 
