@@ -10,7 +10,9 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.rabbitmq.QueueSample;
 import io.quiesce.openvstorage.rabbitmq.Queues;
 import io.quiesce.openvstorage.rabbitmq.RabbitState;
+import io.quiesce.openvstorage.volumes.Flush;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome;
+import io.quiesce.openvstorage.volumes.VolumeSample;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -107,5 +109,10 @@ public record ClusterAnswers(
 
     private static String withoutDomain(String host) {
         return host.replaceFirst("\\..*", "");
+    }
+
+    /** Merges the volume listings of all nodes. */
+    public VolumeSample volumeSample() {
+        return Flush.sample(byNode(NodeAnswers::volumes));
     }
 }

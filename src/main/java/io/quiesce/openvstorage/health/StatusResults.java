@@ -8,7 +8,6 @@ import static io.quiesce.plan.CheckStatus.WARNING;
 import io.quiesce.command.Target;
 import io.quiesce.openvstorage.node.MountStatus;
 import io.quiesce.openvstorage.node.NodeFacts;
-import io.quiesce.openvstorage.volumes.Flush;
 import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.plan.CheckReport;
@@ -79,6 +78,17 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
         return results;
     }
 
+    /** @param volumes the keys of the volumes that have lost their transaction log during a run */
+    public static CheckResult ofLostLogs(String cluster, List<String> volumes) {
+        CheckReport report = new CheckReport("Transaction logs", cluster);
+        volumes.forEach(report::line);
+        return report.advice("Wait for the framework's DTL checkup, or set the DTL of these vDisks again.")
+                .as(
+                        WARNING,
+                        "The transaction log is gone for %s, so recent writes have only one copy."
+                                .formatted(Naming.firstFew(volumes, NAMED)));
+    }
+
     private boolean namesStuckVolumes(Problem problem) {
         return problem.subject().kind() == SubjectKind.VOLUMES_OF
                 && problem.severity() == ProblemSeverity.FAULT
@@ -87,7 +97,7 @@ public record StatusResults(ClusterAnswers answers, boolean isAnySilent, Remedy 
 
     /** Data is served while one vPool is mounted somewhere and, if there are volumes, one of them runs. */
     private CheckResult ofVPools(CheckReport report) {
-        VolumeSample sample = Flush.sample(answers.byNode(NodeAnswers::volumes));
+        VolumeSample sample = answers.volumeSample();
         List<Volume> volumes =
                 sample.volumes().stream().filter(Volume::takesWrites).toList();
         long running =

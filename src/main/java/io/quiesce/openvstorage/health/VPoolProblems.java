@@ -10,7 +10,6 @@ import io.quiesce.command.Target;
 import io.quiesce.openvstorage.node.ExpectedServices;
 import io.quiesce.openvstorage.node.MountStatus;
 import io.quiesce.openvstorage.node.NodeFacts;
-import io.quiesce.openvstorage.volumes.Flush;
 import io.quiesce.openvstorage.volumes.PoolFault;
 import io.quiesce.openvstorage.volumes.VPoolProbeOutcome;
 import io.quiesce.openvstorage.volumes.Volume;
@@ -42,7 +41,7 @@ final class VPoolProblems {
         VPoolProblems rules = new VPoolProblems(answers);
         answers.facts().forEach((target, facts) -> ExpectedServices.servedVPools(facts, answers.vpools())
                 .forEach(vpool -> rules.checkVPool(target, facts, vpool)));
-        VolumeSample sample = Flush.sample(answers.byNode(NodeAnswers::volumes));
+        VolumeSample sample = answers.volumeSample();
         rules.checkListings(sample);
         sample.volumesByVPool().forEach((vpool, volumes) -> {
             rules.checkStuckVolumes(sample, vpool, volumes, known);

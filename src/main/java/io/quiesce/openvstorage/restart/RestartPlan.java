@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The plan of a restart. It starts the backends together, the masters one by one, RabbitMQ, the extras together, then
@@ -68,6 +69,22 @@ public record RestartPlan(
             List<MachineToStart> machines,
             List<String> known) {
         this(cluster, shutdown, backends, masters, extras, leftAlone, machines, known, List.of());
+    }
+
+    /** Adds guests to start. A guest that the plan has already, on whichever node, is not added. */
+    public RestartPlan withGuests(List<MachineToStart> stopped) {
+        Stream<MachineToStart> more = stopped.stream().filter(guest -> machines.stream()
+                .noneMatch(planned -> planned.name().equals(guest.name())));
+        return new RestartPlan(
+                cluster,
+                shutdown,
+                backends,
+                masters,
+                extras,
+                leftAlone,
+                Stream.concat(machines.stream(), more).toList(),
+                known,
+                unflushed);
     }
 
     public RestartPlan withUnflushed(List<UnflushedWrites> data) {

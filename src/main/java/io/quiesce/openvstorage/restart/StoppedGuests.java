@@ -56,6 +56,23 @@ public final class StoppedGuests {
                 .as(CheckStatus.WARNING, sentence.formatted(names(off)));
     }
 
+    /** Whether the guest runs, has moved to another node, or was deleted. A node that could not be read proves nothing. */
+    public static boolean needsNoStart(MachineToStart guest, Map<Target, Reading<MachineListing>> listings) {
+        Map<Target, MachineListing> read = NodeReadings.answers(listings);
+        Set<String> activeUuids = read.values().stream()
+                .flatMap(listing -> listing.machines().stream())
+                .filter(machine -> machine.state().runs())
+                .flatMap(machine -> machine.uuid().stream())
+                .collect(Collectors.toSet());
+        return read.entrySet().stream()
+                .filter(node -> node.getKey().node().equals(guest.node())
+                        && node.getValue().libvirt())
+                .anyMatch(node -> node.getValue().machines().stream()
+                        .filter(machine -> machine.name().equals(guest.name()))
+                        .allMatch(machine -> machine.state().runs()
+                                || machine.uuid().filter(activeUuids::contains).isPresent()));
+    }
+
     private static String names(List<MachineToStart> machines) {
         return Naming.firstFew(machines.stream().map(MachineToStart::name).toList(), NAMED);
     }

@@ -3,6 +3,7 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
@@ -105,6 +106,11 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
         return gate.getObject().owed(context, going);
+    }
+
+    @Override
+    public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
+        return rebootGate.getObject().drainAgain(context, step, going);
     }
 
     @Override

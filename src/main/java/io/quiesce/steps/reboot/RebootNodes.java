@@ -45,6 +45,12 @@ final class RebootNodes {
         if (going.isEmpty()) {
             return Optional.empty();
         }
+        for (StackSupport stack : stacks) {
+            Optional<Outcome> draining = stack.drainAgain(context, step, going);
+            if (draining.isPresent()) {
+                return draining;
+            }
+        }
         return stacks.stream()
                 .flatMap(stack -> stack.owedBeforeReboot(context, going).stream())
                 .findFirst()

@@ -3,6 +3,7 @@ package io.quiesce.steps.support;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
@@ -47,6 +48,16 @@ public interface StackSupport {
      * switches nodes off, patches or reboots them. Returns empty if nothing is owed or the run is on another stack.
      */
     default Optional<Failure> owedBeforeOff(StepContext context, Collection<Target> going) {
+        return Optional.empty();
+    }
+
+    /**
+     * Takes out of service again what has come back since the drain, such as a guest that a patch has started. Called in
+     * each round before a patch or a reboot.
+     *
+     * @return the outcome that the step must return meanwhile; empty if nothing is to do or the run is on another stack
+     */
+    default Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
         return Optional.empty();
     }
 

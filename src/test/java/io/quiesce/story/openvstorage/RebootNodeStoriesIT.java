@@ -15,6 +15,7 @@ import io.quiesce.story.ScriptedOpenVStorage;
 import io.quiesce.story.Story;
 import io.quiesce.story.StoryRun;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -71,12 +72,101 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
 
         assertThat(changesWithoutProbes())
                 .containsExactly(
-                        "vm-shutdown db01", "snapshot ovs-m1", "patch ovs-m1", "reboot ovs-m1", "vm-start db01");
+                        "vm-shutdown db01",
+                        "snapshot ovs-m1",
+                        "patch ovs-m1",
+                        "snapshot ovs-m1",
+                        "reboot ovs-m1",
+                        "vm-start db01");
         assertThat(hosts.changes("vpool-probe")).contains("ovs-m1");
         assertThat(hosts.snapshotsLeft()).isEmpty();
         assertThat(run.decisions()).containsExactly("operator approve");
         assertThat(run.column("select body from shutdown_record where root_id = ?"))
                 .isEmpty();
+    }
+
+    @Test
+    void aGuestThatThePatchStartsIsStoppedAndFlushedAgain() {
+        hosts.on("install-updates", (node, line) -> {
+            hosts.startWorkload("db01");
+            return hosts.changed("patch", node);
+        });
+
+        start(RUNBOOK, Map.of("node", "ovs-m1", "patch", true)).approve().endsAt(BACK);
+
+        assertThat(changesWithoutProbes())
+                .containsExactly(
+                        "vm-shutdown db01",
+                        "snapshot ovs-m1",
+                        "patch ovs-m1",
+                        "vm-shutdown db01",
+                        "snapshot ovs-m1",
+                        "reboot ovs-m1",
+                        "vm-start db01");
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+    }
+
+    @Test
+    void retryStopsAGuestThatSomebodyStartedAndFlushesItsWrites() {
+        StoryRun run = heldInFlush("ovs-m3");
+        hosts.startWorkload("build01");
+        hosts.fix("ovs-m3", Fault.FROZEN_FLUSH);
+        StoryRun.Question question = run.failsAt(REBOOT, "ovs-m3").because(GUESTS_MAY_RUN);
+        assertThat(hosts.runs("build01")).isTrue();
+
+        hosts.fault("ovs-m3", Fault.FROZEN_FLUSH);
+        question.answer("retry");
+        question = run.failsAt(REBOOT, "ovs-m3").because(FLUSH_UNFINISHED);
+        assertThat(hosts.snapshotsLeft()).isEmpty();
+        hosts.fix("ovs-m3", Fault.FROZEN_FLUSH);
+        question.answer("retry");
+
+        run.endsAt(BACK);
+        assertThat(changesWithoutProbes())
+                .containsExactly(
+                        "snapshot ovs-m3",
+                        "vm-shutdown build01",
+                        "snapshot ovs-m3",
+                        "snapshot ovs-m3",
+                        "reboot ovs-m3",
+                        "vm-start build01");
+    }
+
+    private List<String> openChanges(StoryRun run) {
+        return run.column("select name from open_change where root_id = ? and closed_at is null");
+    }
+
+    @Test
+    void aStoppedGuestIsAnOpenChangeUntilTheStatusSeesItRun() {
+        StoryRun run = heldInFlush("ovs-e1");
+        run.abort();
+        run.endsAt("End_RebootAborted");
+        assertThat(openChanges(run)).containsExactly("web01");
+
+        hosts.startWorkload("web01");
+        time.pass(Duration.ofSeconds(10));
+        start("open-vstorage-status");
+
+        run.until("no open change", () -> openChanges(run).isEmpty());
+    }
+
+    @Test
+    void aLostTransactionLogIsAnOpenChangeUntilItIsRestored() {
+        StoryRun run = heldInFlush("ovs-e2");
+        hosts.setHasLog("ovs-m2", false);
+        hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
+        run.endsAt(OPEN_ISSUES);
+        assertThat(openChanges(run)).containsExactly("vpool1/ovs-m2");
+        StoryRun status = start("open-vstorage-status");
+        status.until("a warning", () -> status.column("select body from check_record where root_id = ?")
+                .toString()
+                .contains("vpool1/ovs-m2"));
+
+        hosts.setHasLog("ovs-m2", true);
+        time.pass(Duration.ofSeconds(10));
+        start("open-vstorage-status");
+
+        run.until("no open change", () -> openChanges(run).isEmpty());
     }
 
     @Test
@@ -143,8 +233,13 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         run.asks("Task_DecideLongFlush");
         hosts.startWorkload("build01");
         hosts.fix("ovs-e1", Fault.FROZEN_FLUSH);
-        run.failsAt(REBOOT, "ovs-e1").because(CANNOT_SPARE);
+        question = run.failsAt(REBOOT, "ovs-e1").because(CANNOT_SPARE);
         assertThat(hosts.changes("reboot")).isEmpty();
+
+        hosts.stopWorkload("build01");
+        question.answer("retry");
+        run.endsAt(BACK);
+        assertThat(changesWithoutProbes()).containsSequence("snapshot ovs-e1", "snapshot ovs-e1", "reboot ovs-e1");
     }
 
     @Test
@@ -268,6 +363,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun run = reboot("ovs-e1");
         run.findings().assertHas(RebootCode.LEFT_OFF, List.of("web01"));
         run.approve().endsAt(BACK);
+        assertThat(openChanges(abandoned)).isEmpty();
 
         assertThat(hosts.runs("web01")).isTrue();
     }

@@ -310,6 +310,7 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         failure.answer("retry");
 
         run.endsAt(IS_OFF);
+        assertThat(hosts.changes("snapshot")).filteredOn("ovs-e1"::equals).hasSize(2);
     }
 
     /** Without libvirt, the run cannot see a newly started machine. A shutdown of its node would cut its power. */

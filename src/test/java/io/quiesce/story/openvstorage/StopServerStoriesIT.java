@@ -62,6 +62,18 @@ class StopServerStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.off()).isEmpty();
     }
 
+    @Test
+    void theRestartReportsATransactionLogThatWentAwayWithTheServer() {
+        StoryRun stop = stop("ovs-e2").approve();
+        stop.endsAt("End_ServerIsOff");
+        hosts.setHasLog("ovs-m2", false);
+
+        StoryRun restart = stop.next("open-vstorage-restart").approve();
+
+        assertThat(restart.asks("Task_ReviewDifferences").shows("differences").toString())
+                .contains("vpool1/ovs-m2");
+    }
+
     @ParameterizedTest
     @CsvSource({"ovs-e1, refuse, web01", "ovs-b1, stop, backend"})
     void keepsABackendNodeOrAServerWhoseMachinesMayNotBeStoppedOnline(String node, String vms, String named) {

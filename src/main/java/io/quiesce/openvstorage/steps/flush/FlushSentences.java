@@ -63,7 +63,7 @@ final class FlushSentences {
                 .toList();
     }
 
-    private static String listing(FlushAnswers answers, List<Volume> volumes) {
+    static String listing(FlushAnswers answers, List<Volume> volumes) {
         return volumes.stream()
                 .limit(MAX_LISTED)
                 .map(volume -> label(answers.plan(), volume) + " on " + owner(answers.sample(), volume) + ": "

@@ -47,7 +47,7 @@ public final class PlannedFlush {
     }
 
     /** Returns the vPools to query on each node. */
-    private static Map<Target, List<VPoolAccess>> pools(ShutdownPlan plan) {
+    static Map<Target, List<VPoolAccess>> pools(ShutdownPlan plan) {
         Map<Target, List<VPoolAccess>> pools = new TreeMap<>();
         for (PoolToFlush pool : plan.pools()) {
             Target target = new Target(plan.cluster(), pool.node());

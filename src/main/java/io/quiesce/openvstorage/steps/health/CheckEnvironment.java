@@ -13,8 +13,10 @@ import io.quiesce.openvstorage.health.NodeExaminer;
 import io.quiesce.openvstorage.health.StatusResults;
 import io.quiesce.openvstorage.restart.PastShutdown;
 import io.quiesce.openvstorage.restart.StoppedGuests;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.LastShutdown;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.plan.CheckResult;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -40,11 +43,13 @@ public final class CheckEnvironment implements Step {
     private final AbsentHosts absent;
     private final LastShutdown lastShutdown;
     private final CheckResults results;
+    private final ChangesInEffect changes;
 
-    CheckEnvironment(AbsentHosts absent, LastShutdown lastShutdown, CheckResults results) {
+    CheckEnvironment(AbsentHosts absent, LastShutdown lastShutdown, CheckResults results, ChangesInEffect changes) {
         this.absent = absent;
         this.lastShutdown = lastShutdown;
         this.results = results;
+        this.changes = changes;
     }
 
     @Override
@@ -55,27 +60,34 @@ public final class CheckEnvironment implements Step {
         List<MachineToStart> stopped = stoppedByRuns(cluster);
         if (!stopped.isEmpty()) {
             VirtualMachines guests = new VirtualMachines(context.runner());
-            found.add(StoppedGuests.of(
-                    cluster.name(),
-                    stopped,
-                    ask(context, node -> Reading.readable(() -> guests.list(node))),
-                    new Remedy(SurveyedRestart.RESTART, null)));
+            Map<Target, Reading<MachineListing>> listings =
+                    ask(context, node -> Reading.readable(() -> guests.list(node)));
+            changes.closeGuests(context, listings);
+            found.add(StoppedGuests.of(cluster.name(), stopped, listings, new Remedy(SurveyedRestart.RESTART, null)));
         }
         NodeExaminer examiner = new NodeExaminer(context.runner(), context.clock());
         ClusterAnswers answers =
                 new ClusterAnswers(cluster, ask(context, node -> examiner.probe(node, cluster.vpools())));
         found.addAll(new StatusResults(answers, absent.isAnySilent(context), new Remedy(HEALTH_CHECK, null)).all());
+        List<String> withoutLog = changes.closeLogs(context, answers.volumeSample());
+        if (!withoutLog.isEmpty()) {
+            found.add(StatusResults.ofLostLogs(cluster.name(), withoutLog));
+        }
         results.keep(context.runId(), found);
         return Outcome.done();
     }
 
+    /** The record also has the guests of an earlier release, and those that went off long after the request. */
     private List<MachineToStart> stoppedByRuns(Cluster cluster) {
-        return lastShutdown
+        List<MachineToStart> recorded = lastShutdown
                 .of(cluster.name())
                 .filter(shutdown ->
                         lastShutdown.undoneBy(cluster.name(), shutdown).isEmpty())
                 .map(PastShutdown::machines)
                 .orElse(List.of());
+        return Stream.concat(recorded.stream(), changes.stoppedGuests(cluster.name()).stream())
+                .distinct()
+                .toList();
     }
 
     private <T> Map<Target, T> ask(StepContext context, Function<Target, T> probe) {

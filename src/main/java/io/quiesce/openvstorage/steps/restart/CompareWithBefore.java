@@ -49,11 +49,13 @@ final class CompareWithBefore implements Step {
     private final ShutdownRecords records;
     private final Debts debts;
     private final LateFlush lateFlush;
+    private final LostLogs lostLogs;
 
-    CompareWithBefore(ShutdownRecords records, Debts debts, LateFlush lateFlush) {
+    CompareWithBefore(ShutdownRecords records, Debts debts, LateFlush lateFlush, LostLogs lostLogs) {
         this.records = records;
         this.debts = debts;
         this.lateFlush = lateFlush;
+        this.lostLogs = lostLogs;
     }
 
     @Override
@@ -68,6 +70,7 @@ final class CompareWithBefore implements Step {
                 .get()
                 .forEach((where, why) -> differences.add(new Difference(
                         where, "unflushed data", "only on the node", "not seen in the backend: " + why, false)));
+        differences.addAll(lostLogs.find(context, plan));
         ShutdownRecord record = plan.shutdown().isEmpty() ? ShutdownRecord.EMPTY : records.of(plan.shutdown());
         if (!record.services().isEmpty()) {
             NodesNow now = NodesNow.probe(targets(context.cluster(), plan, record), context);

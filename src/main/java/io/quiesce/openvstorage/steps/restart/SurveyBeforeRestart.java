@@ -11,8 +11,10 @@ import io.quiesce.openvstorage.restart.PresenceBeforeRestart;
 import io.quiesce.openvstorage.restart.RestartFindings;
 import io.quiesce.openvstorage.restart.RestartPlan;
 import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.LastShutdown;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
+import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.hosts.OwnControllers;
@@ -47,6 +49,7 @@ final class SurveyBeforeRestart implements PlanSurvey {
     private final ApprovedPlan plans;
     private final HostCheck hosts;
     private final OutstandingOfShutdown outstanding;
+    private final ChangesInEffect changes;
 
     SurveyBeforeRestart(
             LastShutdown lastShutdown,
@@ -54,13 +57,15 @@ final class SurveyBeforeRestart implements PlanSurvey {
             OwnControllers controllers,
             ApprovedPlan plans,
             HostCheck hosts,
-            OutstandingOfShutdown outstanding) {
+            OutstandingOfShutdown outstanding,
+            ChangesInEffect changes) {
         this.lastShutdown = lastShutdown;
         this.presenceProbe = presenceProbe;
         this.controllers = controllers;
         this.plans = plans;
         this.hosts = hosts;
         this.outstanding = outstanding;
+        this.changes = changes;
     }
 
     @Override
@@ -83,8 +88,13 @@ final class SurveyBeforeRestart implements PlanSurvey {
         Optional<PastShutdown> before = lastShutdown.of(cluster.name());
         Optional<String> undoneBy = before.flatMap(shutdown -> lastShutdown.undoneBy(cluster.name(), shutdown));
         Optional<String> toUndo = before.filter(any -> undoneBy.isEmpty()).map(PastShutdown::run);
+        RestartPlan recorded = RestartPlan.of(cluster, before);
+        List<MachineToStart> stopped = changes.stoppedGuests(cluster.name()).stream()
+                .filter(guest -> cluster.node(guest.node()).isPresent()
+                        && !recorded.leftAlone().contains(guest.node()))
+                .toList();
         RestartPlan plan =
-                RestartPlan.of(cluster, before).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
+                recorded.withGuests(stopped).withUnflushed(outstanding.stillUnflushed(cluster.name(), toUndo));
         List<Finding> findings = new ArrayList<>(RestartFindings.of(cluster, plan, before, undoneBy, states));
         findings.addAll(controllers.beforeRestart(cluster.name(), context.runner()));
         SurveyedRestart surveyed = new SurveyedRestart(plan, hosts.addTo(findings, context, answering, List.of()));

@@ -9,10 +9,14 @@ import io.quiesce.openvstorage.shutdown.ServerCode;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.openvstorage.steps.state.SecondFlush;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.steps.plan.AnyPlan;
+import io.quiesce.transcript.Transcript;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,12 +28,19 @@ import org.springframework.stereotype.Component;
 @Component
 public final class LiveObstacles {
 
+    private static final Set<String> WRITERS =
+            Set.of(ServerCode.GUEST_USES_VOLUMES.id(), ServerCode.NODE_USES_STORAGE.id());
+
     private final AnyPlan plans;
     private final EnvironmentProbe probe;
+    private final ShutdownRecords records;
+    private final Transcript transcript;
 
-    LiveObstacles(AnyPlan plans, EnvironmentProbe probe) {
+    LiveObstacles(AnyPlan plans, EnvironmentProbe probe, ShutdownRecords records, Transcript transcript) {
         this.plans = plans;
         this.probe = probe;
+        this.records = records;
+        this.transcript = transcript;
     }
 
     public List<Finding> of(StepContext context, Collection<Target> going) {
@@ -48,6 +59,10 @@ public final class LiveObstacles {
         }
         List<Finding> findings =
                 new ArrayList<>(Obstacles.of(survey, server, quorum, volumesOf(server, surveyed.plan())));
+        if (findings.stream().map(Finding::code).anyMatch(WRITERS::contains)
+                && !transcript.samples(context.runId(), SampleFlush.DRAIN).isEmpty()) {
+            records.change(context.runId(), record -> record.withSecondFlush(SecondFlush.DUE));
+        }
         if (surveyed.reboot() != null) {
             findings.addAll(new RebootFindings(survey, server).faultsOfOthers());
         }

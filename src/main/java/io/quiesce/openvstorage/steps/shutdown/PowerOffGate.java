@@ -7,13 +7,16 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.SecondFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.openvstorage.vms.MachineToStop;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.transcript.Decisions;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,14 +47,23 @@ public final class PowerOffGate {
 
     /** Returns the first debt; empty if the nodes may be powered off. */
     Optional<Owed> owed(StepContext context, ShutdownPlan plan, Set<String> going) {
-        ShutdownRecord record = records.of(context.runId());
-        Set<String> leftOut = new TreeSet<>(record.leftOut());
-        leftOut.addAll(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
-        leftOut.addAll(decisions.skipped(context.runId(), SHUTTING_DOWN));
-        leftOut.addAll(plan.leftOut());
-        PowerOffPreconditions debts = new PowerOffPreconditions(plan, record, leftOut);
+        PowerOffPreconditions debts = preconditions(context.runId(), plan);
         BeforePowerOff seen = look.before(going, debts, context);
+        List<MachineToStop> writers = debts.unexcused(seen.guests()).asPlanned();
+        if (!writers.isEmpty() && !seen.flush().isEmpty()) {
+            records.change(
+                    context.runId(), record -> record.withMachines(writers).withSecondFlush(SecondFlush.DUE));
+        }
         return debts.first(seen).map(failure -> new Owed(failure, debts.isOnItsWay(seen)));
+    }
+
+    PowerOffPreconditions preconditions(String runId, ShutdownPlan plan) {
+        ShutdownRecord record = records.of(runId);
+        Set<String> leftOut = new TreeSet<>(record.leftOut());
+        leftOut.addAll(decisions.skipped(runId, GuestsOfPlan.STEPS));
+        leftOut.addAll(decisions.skipped(runId, SHUTTING_DOWN));
+        leftOut.addAll(plan.leftOut());
+        return new PowerOffPreconditions(plan, record, leftOut);
     }
 
     /** The check for shared steps. Nodes of other stacks pass; Open vStorage nodes need a shutdown plan. */

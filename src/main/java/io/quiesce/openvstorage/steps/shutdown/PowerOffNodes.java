@@ -54,6 +54,7 @@ final class PowerOffNodes implements Step {
     private final OwnControllers controllers;
     private final GoOffRequest request;
     private final DrainSettings settings;
+    private final SecondDrain secondDrain;
 
     PowerOffNodes(
             ShutdownRecords records,
@@ -61,13 +62,15 @@ final class PowerOffNodes implements Step {
             MayStop mayStop,
             OwnControllers controllers,
             GoOffRequest request,
-            DrainSettings settings) {
+            DrainSettings settings,
+            SecondDrain secondDrain) {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
         this.controllers = controllers;
         this.request = request;
         this.settings = settings;
+        this.secondDrain = secondDrain;
     }
 
     @Override
@@ -82,6 +85,10 @@ final class PowerOffNodes implements Step {
         }
         Set<String> going =
                 machineIds.keySet().stream().map(Target::node).collect(Collectors.toCollection(TreeSet::new));
+        Optional<Outcome> draining = secondDrain.advance(context, name(), plan, List.copyOf(going));
+        if (draining.isPresent()) {
+            return draining.get();
+        }
         Optional<Owed> owed = gate.owed(context, plan, going);
         Duration waited = context.waited();
         if (owed.filter(Owed::isOnItsWay).isPresent() && waited.compareTo(settings.stuckAfter()) < 0) {

@@ -10,8 +10,10 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.flush.PlannedFlush;
+import io.quiesce.openvstorage.steps.state.SecondFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.openvstorage.volumes.VolumeState;
@@ -43,6 +45,7 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
                 .or(() -> undeletedSnapshots(seen))
                 .or(() -> arrivingSnapshots(seen))
                 .or(() -> runningMachines(seen))
+                .or(this::writesSinceFlush)
                 .or(() -> earlierNodesStillUp(seen.earlier()));
     }
 
@@ -126,13 +129,23 @@ record PowerOffPreconditions(ShutdownPlan plan, ShutdownRecord record, Set<Strin
         Map<Target, String> owed = new TreeMap<>(guests.upButUnread(seen.askedOff()));
         owed.replaceAll((target, why) -> PowerOffSentences.machinesUnknown(why));
         owed.keySet().removeIf(target -> leftOut.contains(target.node()));
-        guests.running().forEach((target, machines) -> {
-            // a single server can wait, so no skip excuses guests that are seen running
-            if (plan.ofOneServer() || !leftOut.contains(target.node())) {
-                owed.put(target, PowerOffSentences.machinesRun(machines));
-            }
-        });
+        unexcused(guests)
+                .running()
+                .forEach((target, machines) -> owed.put(target, PowerOffSentences.machinesRun(machines)));
         return PowerOffSentences.onNodes(GUESTS_MAY_RUN, owed);
+    }
+
+    /** A single server can wait, so no skip excuses the guests that are seen running there. */
+    RunningGuests unexcused(RunningGuests guests) {
+        Map<Target, List<VirtualMachine>> running = new TreeMap<>(guests.running());
+        running.keySet().removeIf(target -> !plan.ofOneServer() && leftOut.contains(target.node()));
+        return new RunningGuests(running, guests.failed());
+    }
+
+    private Optional<Failure> writesSinceFlush() {
+        return record.secondFlush() == SecondFlush.DUE
+                ? Optional.of(PowerOffSentences.writtenSinceFlush())
+                : Optional.empty();
     }
 
     private Optional<Failure> earlierNodesStillUp(Map<Target, Sighting> earlier) {

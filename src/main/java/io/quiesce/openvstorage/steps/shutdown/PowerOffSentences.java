@@ -42,6 +42,12 @@ final class PowerOffSentences {
                         .formatted(Naming.counted(volumes, "volume"), Naming.verb(volumes, "is", "are")));
     }
 
+    static Failure writtenSinceFlush() {
+        return debt(
+                FLUSH_UNFINISHED,
+                "Volumes were in use after their flush. No node goes off before they are flushed again.");
+    }
+
     static Failure snapshotsLeft(List<String> volumes) {
         return debt(
                 SNAPSHOTS_LEFT,
@@ -61,7 +67,7 @@ final class PowerOffSentences {
     }
 
     static String machinesRun(List<VirtualMachine> machines) {
-        return "%s: not at rest. What was written since the flush is not in the backend: stop it and retry, or abandon and shut down anew to have that flushed too"
+        return "%s: running again. What was written since the flush is not in the backend. Retry stops the virtual machines and flushes again"
                 .formatted(machines.stream().map(VirtualMachine::name).collect(Collectors.joining(", ")));
     }
 

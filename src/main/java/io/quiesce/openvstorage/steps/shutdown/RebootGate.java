@@ -6,6 +6,7 @@ import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_F
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
@@ -39,14 +40,32 @@ public final class RebootGate {
     private final Transcript transcript;
     private final Decisions decisions;
     private final ShutdownRecords records;
+    private final SecondDrain secondDrain;
 
     RebootGate(
-            AnyPlan plans, PowerOffGate powerOff, Transcript transcript, Decisions decisions, ShutdownRecords records) {
+            AnyPlan plans,
+            PowerOffGate powerOff,
+            Transcript transcript,
+            Decisions decisions,
+            ShutdownRecords records,
+            SecondDrain secondDrain) {
         this.plans = plans;
         this.powerOff = powerOff;
         this.transcript = transcript;
         this.decisions = decisions;
         this.records = records;
+        this.secondDrain = secondDrain;
+    }
+
+    /** See {@link SecondDrain}. Does nothing for nodes that {@link #owed} refuses anyway. */
+    public Optional<Outcome> drainAgain(StepContext context, String step, Collection<Target> going) {
+        List<String> nodes = going.stream().map(Target::node).toList();
+        return context.cluster().stack().equals(OpenVStorage.STACK)
+                        && plans.of(context.runId()) instanceof SurveyedShutdown surveyed
+                        && nodes.equals(List.of(surveyed.plan().server()))
+                        && skippedDrain(context.runId(), nodes.get(0)).isEmpty()
+                ? secondDrain.advance(context, step, surveyed.plan(), nodes)
+                : Optional.empty();
     }
 
     /** Returns empty if the nodes may go, or belong to another stack. */

@@ -10,6 +10,7 @@ import io.quiesce.lease.Lease;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
 import io.quiesce.openvstorage.shutdown.SurveyFindings;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.HostCheck;
@@ -41,11 +42,13 @@ final class SurveyEnvironment implements PlanSurvey {
     private final EnvironmentProbe look;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
+    private final ChangesInEffect changes;
 
-    SurveyEnvironment(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
+    SurveyEnvironment(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
+        this.changes = changes;
     }
 
     @Override
@@ -58,6 +61,7 @@ final class SurveyEnvironment implements PlanSurvey {
         Lease lease = context.lease();
         Cluster cluster = context.cluster();
         Survey survey = look.survey(cluster, context);
+        changes.closeUndone(context, survey);
         ShutdownPlan whole =
                 ShutdownPlan.of(survey, lease.setting("powerOffBackend").equals("true"));
         Set<String> vpools = cluster.vpools().stream().map(VPool::name).collect(Collectors.toSet());

@@ -11,6 +11,7 @@ import io.quiesce.openvstorage.arakoon.QuorumVerdict;
 import io.quiesce.openvstorage.shutdown.ServerFindings;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
@@ -47,11 +48,13 @@ final class SurveyServer implements PlanSurvey {
     private final EnvironmentProbe look;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
+    private final ChangesInEffect changes;
 
-    SurveyServer(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts) {
+    SurveyServer(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
+        this.changes = changes;
     }
 
     @Override
@@ -65,6 +68,7 @@ final class SurveyServer implements PlanSurvey {
         Cluster cluster = context.cluster();
         Target server = new Target(cluster.name(), lease.setting("node"));
         Survey survey = look.survey(cluster, context);
+        changes.closeUndone(context, survey);
         QuorumVerdict quorum = MasterCount.without(server, survey);
         boolean stopsMachines = lease.setting("vms").equals("stop");
         List<Finding> ofServer = ServerFindings.of(survey, server, stopsMachines, quorum);

@@ -8,8 +8,9 @@ import io.quiesce.openvstorage.shutdown.RebootFindings;
 import io.quiesce.openvstorage.shutdown.RebootPlan;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.shutdown.Survey;
-import io.quiesce.openvstorage.steps.state.LastShutdown;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
@@ -35,13 +36,13 @@ final class SurveyServerReboot implements PlanSurvey {
     private final EnvironmentProbe probe;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
-    private final LastShutdown lastShutdown;
+    private final ChangesInEffect changes;
 
-    SurveyServerReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, LastShutdown lastShutdown) {
+    SurveyServerReboot(EnvironmentProbe probe, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
         this.probe = probe;
         this.plans = plans;
         this.hosts = hosts;
-        this.lastShutdown = lastShutdown;
+        this.changes = changes;
     }
 
     @Override
@@ -53,8 +54,13 @@ final class SurveyServerReboot implements PlanSurvey {
     public Outcome run(StepContext context) {
         Target node = new Target(context.cluster().name(), context.lease().setting("node"));
         Survey survey = probe.survey(context.cluster(), context);
+        changes.closeUndone(context, survey);
+        List<String> stopped = changes.stoppedGuests(node.cluster()).stream()
+                .filter(guest -> guest.node().equals(node.node()))
+                .map(MachineToStart::name)
+                .toList();
         RebootFindings rules = new RebootFindings(survey, node);
-        RebootPlan reboot = new RebootPlan(rules.stillOff(lastShutdown.guestsLeftOff(node, context.now())));
+        RebootPlan reboot = new RebootPlan(rules.stillOff(stopped));
         List<String> answering =
                 survey.facts().keySet().stream().map(Target::node).toList();
         List<Finding> findings =

@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.health.Diagnosis;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.volumes.Dtl;
@@ -40,10 +41,12 @@ final class WaitUntilAsBefore implements Step {
 
     private final EnvironmentProbe probe;
     private final RecordPerRun<HealthRecord> healthRecords;
+    private final ChangesInEffect changes;
 
-    WaitUntilAsBefore(EnvironmentProbe probe, RecordPerRun<HealthRecord> healthRecords) {
+    WaitUntilAsBefore(EnvironmentProbe probe, RecordPerRun<HealthRecord> healthRecords, ChangesInEffect changes) {
         this.probe = probe;
         this.healthRecords = healthRecords;
+        this.changes = changes;
     }
 
     @Override
@@ -60,6 +63,8 @@ final class WaitUntilAsBefore implements Step {
                 && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
             return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
         }
+        changes.logsLost(context, before.plan().server(), lost);
+        changes.closeLogs(context, now);
         if (!behind.isEmpty()) {
             context.note(
                     "Transaction logs are not known to be in sync for %s.".formatted(Naming.firstFew(behind, NAMED)));

@@ -1,6 +1,5 @@
 package io.quiesce.openvstorage.steps.state;
 
-import io.quiesce.command.Target;
 import io.quiesce.openvstorage.restart.PastShutdown;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords.DatedShutdownRecord;
 import io.quiesce.openvstorage.vms.MachineToStart;
@@ -33,18 +32,6 @@ public final class LastShutdown {
         Instant broughtBack =
                 lastRestart(cluster).map(run -> run.getEndTime().toInstant()).orElse(Instant.EPOCH);
         return records.toUndo(cluster, broughtBack).map(this::pastShutdown);
-    }
-
-    /** Returns the guests of a node that a recent run stopped and never started again. They may run by now. */
-    public List<String> guestsLeftOff(Target node, Instant now) {
-        return of(node.cluster())
-                .filter(PastShutdown::isBrokenOffEarly)
-                .filter(run -> run.at().isAfter(now.minus(ShutdownRecords.BROKEN_OFF_WITHIN)))
-                .stream()
-                .flatMap(run -> run.machines().stream())
-                .filter(machine -> machine.node().equals(node.node()))
-                .map(MachineToStart::name)
-                .toList();
     }
 
     private PastShutdown pastShutdown(DatedShutdownRecord dated) {

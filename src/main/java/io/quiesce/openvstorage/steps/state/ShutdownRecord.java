@@ -31,10 +31,11 @@ public record ShutdownRecord(
         List<String> known,
         boolean flushed,
         List<String> leftOut,
-        List<Stopped> stopped) {
+        List<Stopped> stopped,
+        SecondFlush secondFlush) {
 
-    public static final ShutdownRecord EMPTY =
-            new ShutdownRecord(List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of());
+    public static final ShutdownRecord EMPTY = new ShutdownRecord(
+            List.of(), Map.of(), Map.of(), List.of(), false, List.of(), List.of(), SecondFlush.NOT_DUE);
 
     /** A node that went down, and when that was seen. */
     public record Stopped(String node, Instant at) {}
@@ -47,6 +48,8 @@ public record ShutdownRecord(
 
         leftOut = List.copyOf(leftOut);
         stopped = List.copyOf(stopped);
+        // records stored by an earlier release lack this field
+        secondFlush = secondFlush == null ? SecondFlush.NOT_DUE : secondFlush;
     }
 
     /** Adds running machines. A machine that is already recorded keeps its first entry. */
@@ -54,7 +57,8 @@ public record ShutdownRecord(
         Map<String, MachineToStop> all = new TreeMap<>();
         running.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
         machines.forEach(machine -> all.put(machine.node() + "/" + machine.name(), machine));
-        return new ShutdownRecord(List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped);
+        return new ShutdownRecord(
+                List.copyOf(all.values()), roles, services, known, flushed, leftOut, stopped, secondFlush);
     }
 
     /**
@@ -98,30 +102,34 @@ public record ShutdownRecord(
         }
         List<Stopped> order = new ArrayList<>(down);
         order.addAll(stopped);
-        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, leftOut, order);
+        return new ShutdownRecord(machines, allRoles, allServices, allKnown, flushed, leftOut, order, secondFlush);
     }
 
     /** Adds the stops of a later run: a single server, or the machines of an abandoned run. */
     ShutdownRecord withStoppedLater(ShutdownRecord later) {
         List<Stopped> order = new ArrayList<>(stopped);
         later.stopped.stream().filter(stop -> !isStopped(stop.node())).forEach(order::add);
-        return new ShutdownRecord(later.machines, roles, services, known, flushed, leftOut, order)
+        return new ShutdownRecord(later.machines, roles, services, known, flushed, leftOut, order, secondFlush)
                 .withMachines(later.notRunningElsewhere(machines));
     }
 
     public ShutdownRecord withCluster(
             Map<String, String> newRoles, Map<String, List<String>> newServices, List<String> newKnown) {
-        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, leftOut, stopped);
+        return new ShutdownRecord(machines, newRoles, newServices, newKnown, flushed, leftOut, stopped, secondFlush);
     }
 
     public ShutdownRecord withFlushed(boolean now) {
-        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped);
+        return new ShutdownRecord(machines, roles, services, known, now, leftOut, stopped, secondFlush);
+    }
+
+    public ShutdownRecord withSecondFlush(SecondFlush now) {
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, stopped, now);
     }
 
     public ShutdownRecord withLeftOut(List<String> objects) {
         Set<String> all = new LinkedHashSet<>(leftOut);
         all.addAll(objects);
-        return new ShutdownRecord(machines, roles, services, known, flushed, List.copyOf(all), stopped);
+        return new ShutdownRecord(machines, roles, services, known, flushed, List.copyOf(all), stopped, secondFlush);
     }
 
     public ShutdownRecord withStopped(String node, Instant at) {
@@ -130,7 +138,7 @@ public record ShutdownRecord(
         }
         List<Stopped> all = new ArrayList<>(stopped);
         all.add(new Stopped(node, at));
-        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all);
+        return new ShutdownRecord(machines, roles, services, known, flushed, leftOut, all, secondFlush);
     }
 
     /** Whether every node that was up is stopped or left out, apart from backend nodes. */

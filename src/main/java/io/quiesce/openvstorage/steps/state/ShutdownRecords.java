@@ -24,7 +24,7 @@ public final class ShutdownRecords {
     private static final int MAX_READ = 50;
 
     /** A machine or node that has been off for longer than this may be off on purpose. */
-    static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
+    private static final Duration BROKEN_OFF_WITHIN = Duration.ofDays(1);
 
     /** What people skip at the steps with these bean names is left out of the flush and of the power-off. */
     private static final Set<String> LEAVING_OUT =

@@ -8,6 +8,7 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.vms.VirtualMachines;
@@ -37,10 +38,12 @@ public final class GuestsOfPlan {
 
     private final Decisions decisions;
     private final MayStop mayStop;
+    private final ChangesInEffect changes;
 
-    GuestsOfPlan(Decisions decisions, MayStop mayStop) {
+    GuestsOfPlan(Decisions decisions, MayStop mayStop, ChangesInEffect changes) {
         this.mayStop = mayStop;
         this.decisions = decisions;
+        this.changes = changes;
     }
 
     interface StopRequest {
@@ -55,6 +58,19 @@ public final class GuestsOfPlan {
         return RunningGuests.read(plan, decisions.skipped(context.runId(), STEPS)::contains, context);
     }
 
+    /** Asks the guests to shut down that run again after the drain. */
+    public Outcome stopAgain(StepContext context, RunningGuests machines, String step) {
+        return stop(context, machines, VirtualMachines::askToStop, step, "These nodes stay on.");
+    }
+
+    /** Notes which of the guests that were asked to stop are off now. */
+    public void noteStopped(StepContext context, ShutdownPlan plan, RunningGuests machines) {
+        Set<String> skipped = decisions.skipped(context.runId(), STEPS);
+        List<Target> read = RunningGuests.nodes(plan, skipped::contains);
+        changes.seenOff(
+                context, guest -> read.contains(new Target(plan.cluster(), guest.node())) && machines.isOff(guest));
+    }
+
     /** Sends the request to each of these running machines, unless they are on a single server that is needed. */
     Outcome stop(StepContext context, RunningGuests machines, StopRequest request, String step, String whatSkipMeans) {
         if (context.approvedPlan(SurveyedShutdown.class).plan().ofOneServer()) {
@@ -64,6 +80,7 @@ public final class GuestsOfPlan {
                 return refusal.get();
             }
         }
+        changes.askingToStop(context, machines.asPlanned());
         Map<Target, String> problems = new TreeMap<>(machines.notRead());
         if (!machines.running().isEmpty()) {
             VirtualMachines libvirt = new VirtualMachines(context.runner());

@@ -97,11 +97,11 @@ record GuestsToRestart(Map<Target, List<String>> byNode, Set<Target> nodes) {
     }
 
     /** Checks that each machine runs. Returns the problems by node. */
-    Map<Target, String> notRunning(VirtualMachines libvirt, FanOut fanOut) {
-        return onEachNode(listings(libvirt, fanOut), fanOut, GuestsToRestart::notRunning);
+    Map<Target, String> notRunning(Map<Target, Reading<MachineListing>> listings, FanOut fanOut) {
+        return onEachNode(listings, fanOut, GuestsToRestart::notRunning);
     }
 
-    private Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, FanOut fanOut) {
+    Map<Target, Reading<MachineListing>> listings(VirtualMachines libvirt, FanOut fanOut) {
         return fanOut.over(nodes, target -> Reading.readable(() -> libvirt.list(target)));
     }
 

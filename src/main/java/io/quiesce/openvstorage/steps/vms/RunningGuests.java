@@ -9,6 +9,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.vms.MachineListing;
+import io.quiesce.openvstorage.vms.MachineToStart;
 import io.quiesce.openvstorage.vms.MachineToStop;
 import io.quiesce.openvstorage.vms.VirtualMachine;
 import io.quiesce.openvstorage.vms.VirtualMachines;
@@ -53,7 +54,7 @@ public record RunningGuests(
     }
 
     /** Every node of the plan may run virtual machines. */
-    private static List<Target> nodes(ShutdownPlan plan, Predicate<String> leftOut) {
+    static List<Target> nodes(ShutdownPlan plan, Predicate<String> leftOut) {
         TreeSet<String> names = new TreeSet<>();
         plan.extras().stream().map(NodeToPowerOff::node).forEach(names::add);
         plan.masters().stream().map(NodeToPowerOff::node).forEach(names::add);
@@ -69,6 +70,14 @@ public record RunningGuests(
                 .filter(machine -> keys.contains(row(target, machine).key()))
                 .toList());
         return new RunningGuests(named, failed);
+    }
+
+    /** Whether the guest is not among the running ones, although no reading of its node has failed. */
+    boolean isOff(MachineToStart guest) {
+        return failed.keySet().stream().noneMatch(target -> target.node().equals(guest.node()))
+                && asPlanned().stream()
+                        .noneMatch(machine -> machine.node().equals(guest.node())
+                                && machine.name().equals(guest.name()));
     }
 
     /** Why a node could not be read. */

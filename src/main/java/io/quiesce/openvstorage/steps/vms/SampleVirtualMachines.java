@@ -35,6 +35,7 @@ final class SampleVirtualMachines implements Step {
     public Outcome run(StepContext context) {
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         RunningGuests machines = guests.read(plan, context);
+        guests.noteStopped(context, plan, machines);
         List<DrainRow> rows = machines.rows(plan);
         if (!machines.notRead().isEmpty()) {
             // lets the run page keep showing the progress of the other nodes

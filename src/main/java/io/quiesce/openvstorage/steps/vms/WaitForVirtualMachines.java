@@ -2,12 +2,15 @@ package io.quiesce.openvstorage.steps.vms;
 
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_NOT_RUNNING;
 
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.vms.MachineListing;
 import io.quiesce.openvstorage.vms.VirtualMachines;
 import io.quiesce.steps.support.Failures;
 import java.time.Duration;
@@ -25,9 +28,11 @@ final class WaitForVirtualMachines implements Step {
     private static final Duration FIRST_SECONDS = Duration.ofSeconds(5);
 
     private final ShutdownRecords records;
+    private final ChangesInEffect changes;
 
-    WaitForVirtualMachines(ShutdownRecords records) {
+    WaitForVirtualMachines(ShutdownRecords records, ChangesInEffect changes) {
         this.records = records;
+        this.changes = changes;
     }
 
     @Override
@@ -39,7 +44,10 @@ final class WaitForVirtualMachines implements Step {
         if (context.round() == 0) {
             return Outcome.again(FIRST_SECONDS);
         }
-        Map<Target, String> problems = machines.notRunning(new VirtualMachines(context.runner()), context.fanOut());
+        Map<Target, Reading<MachineListing>> listings =
+                machines.listings(new VirtualMachines(context.runner()), context.fanOut());
+        changes.closeStartedGuests(context, listings);
+        Map<Target, String> problems = machines.notRunning(listings, context.fanOut());
         return problems.isEmpty()
                 ? allRun(context)
                 : Outcome.disturbed(Failures.onNodes(GUESTS_NOT_RUNNING, name(), problems, GuestsToRestart.SKIPPING));

@@ -9,11 +9,13 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.execution.api.StepServices;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.steps.plan.ApprovedPlan;
@@ -37,6 +39,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /** The nodes e1 and e2 both run guests with the names vm0 to vm101. */
 class DestroyVirtualMachinesTest {
@@ -53,6 +56,10 @@ class DestroyVirtualMachinesTest {
             plans,
             PlanFixtures.engineWith(() -> plans.of(RUN).orElseThrow().hash()),
             (run, given) -> PlanFixtures.NOTHING_DRAWN);
+    private final OpenChanges openChanges = new OpenChanges(
+            jdbc,
+            TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()),
+            Clock.systemUTC());
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
 
     @BeforeEach
@@ -85,6 +92,9 @@ class DestroyVirtualMachinesTest {
         assertThat(destroy()).isEqualTo(Outcome.done());
 
         assertThat(destroyed()).containsExactlyInAnyOrderElementsOf(listed);
+        assertThat(openChanges.of("ovs"))
+                .map(change -> change.node() + "/" + change.name())
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     @Test
@@ -115,8 +125,10 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(decisions, (context, step, going) -> Optional.empty());
-        StepServices services = new StepServices(null, null, approved, null, new FanOut(Runnable::run, 1), null);
+        GuestsOfPlan guests = new GuestsOfPlan(
+                decisions, (context, step, going) -> Optional.empty(), new ChangesInEffect(openChanges));
+        StepServices services =
+                new StepServices(locks.leases(), null, approved, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)
                 .run(new StepContext(RUN, "work", "Task_Destroy", "olga", Map.of(), 0, Instant.EPOCH, nodes, services));
     }

@@ -41,7 +41,7 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(decisions, (context, step, going) -> Optional.empty())
+        new GuestsOfPlan(decisions, (context, step, going) -> Optional.empty(), null)
                 .read(
                         plan,
                         new StepContext(

@@ -151,8 +151,7 @@ class GuestsToRestartTest {
         nodes.when("e1", LIST).prints(listed("web01 running", "files01 shut off"));
         nodes.when("e2", LIST).prints(listed("other running"));
 
-        assertThat(THREE.notRunning(machines, fanOut))
-                .isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 is not there any more"));
+        assertThat(notRunning(THREE)).isEqualTo(Map.of(E1, "files01 is shut off", E2, "web02 is not there any more"));
     }
 
     /** The machine is still defined on its old node. Starting it there would make two nodes write to one disk. */
@@ -164,7 +163,7 @@ class GuestsToRestartTest {
         nodes.when("e2", LIST).prints(listed("web01 paused", "web02 running").replaceFirst("\n\\|State", uuid));
 
         assertThat(THREE.start(machines, fanOut, this::sight)).isEmpty();
-        assertThat(THREE.notRunning(machines, fanOut)).isEmpty();
+        assertThat(notRunning(THREE)).isEmpty();
         assertThat(startsOn("e1")).isEmpty();
     }
 
@@ -217,12 +216,16 @@ class GuestsToRestartTest {
     void anAnswerNobodyUnderstandsIsNotTakenForRunning() {
         nodes.when(LIST).prints(listed("web02 dreaming"));
 
-        assertThat(ran(new MachineToStart("e2", "web02")).notRunning(machines, fanOut))
+        assertThat(notRunning(ran(new MachineToStart("e2", "web02"))))
                 .hasEntrySatisfying(E2, why -> assertThat(why).contains("dreaming"));
     }
 
     @Test
     void aPlanWithoutMachinesHasNone() {
         assertThat(ran().isEmpty()).isTrue();
+    }
+
+    private Map<Target, String> notRunning(GuestsToRestart guests) {
+        return guests.notRunning(guests.listings(machines, fanOut), fanOut);
     }
 }

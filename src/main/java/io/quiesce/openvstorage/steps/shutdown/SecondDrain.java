@@ -1,0 +1,189 @@
+package io.quiesce.openvstorage.steps.shutdown;
+
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.flush.FlushConsents;
+import io.quiesce.openvstorage.steps.flush.RepeatedFlush;
+import io.quiesce.openvstorage.steps.flush.SampleFlush;
+import io.quiesce.openvstorage.steps.state.SecondFlush;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.vms.GuestsOfPlan;
+import io.quiesce.openvstorage.steps.vms.RunningGuests;
+import io.quiesce.openvstorage.vms.MachineToStop;
+import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.SharedSteps;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.Sample;
+import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Decision;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Component;
+
+/**
+ * Stops guests and flushes again just before nodes go: after a patch, which may start guests, and after a writer was
+ * seen. A guest that a person has started is stopped only after a <i>Retry</i>. {@link PowerOffGate} still has the last
+ * word.
+ */
+@Component
+public final class SecondDrain {
+
+    private static final Set<String> STEPS =
+            Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
+
+    private final PowerOffGate gate;
+    private final ShutdownRecords records;
+    private final Transcript transcript;
+    private final Decisions decisions;
+    private final FlushConsents consents;
+    private final NodeReboots reboots;
+    private final GuestsOfPlan guests;
+    private final RepeatedFlush flush;
+    private final MayStop mayStop;
+
+    SecondDrain(
+            PowerOffGate gate,
+            ShutdownRecords records,
+            Transcript transcript,
+            Decisions decisions,
+            FlushConsents consents,
+            NodeReboots reboots,
+            GuestsOfPlan guests,
+            RepeatedFlush flush,
+            MayStop mayStop) {
+        this.gate = gate;
+        this.records = records;
+        this.transcript = transcript;
+        this.decisions = decisions;
+        this.consents = consents;
+        this.reboots = reboots;
+        this.guests = guests;
+        this.flush = flush;
+        this.mayStop = mayStop;
+    }
+
+    /** Returns the outcome of the asking step while there is work to do; otherwise empty. */
+    Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
+        String runId = context.runId();
+        boolean isPatched = reboots.of(List.of(runId)).stream().anyMatch(NodeReboot::patched);
+        SecondFlush state = records.of(runId).secondFlush();
+        List<Sample> firstFlush = transcript.samples(runId, SampleFlush.DRAIN);
+        if (firstFlush.isEmpty() || !(state == SecondFlush.DUE || (isPatched && state == SecondFlush.NOT_DUE))) {
+            return Optional.empty();
+        }
+        PowerOffPreconditions debts = gate.preconditions(runId, plan);
+        Set<String> excused = new TreeSet<>(debts.leftOut());
+        excused.addAll(transcript.powerOffRequests(runId).keySet());
+        excused.addAll(consents.of(runId, firstFlush).covered());
+        return new Round(context, step, plan, going, excused).play(isPatched);
+    }
+
+    private final class Round {
+
+        private final StepContext context;
+        private final String step;
+        private final ShutdownPlan plan;
+        private final List<String> going;
+        private final Set<String> excused;
+
+        Round(StepContext context, String step, ShutdownPlan plan, List<String> going, Set<String> excused) {
+            this.context = context;
+            this.step = step;
+            this.plan = plan;
+            this.going = going;
+            this.excused = excused;
+        }
+
+        Optional<Outcome> play(boolean isPatched) {
+            RunningGuests running = RunningGuests.read(plan, excused::contains, context);
+            boolean hasWriters =
+                    !running.running().isEmpty() || !running.notRead().isEmpty();
+            // a snapshot lacks what is written after it, so one from an earlier try does not count
+            if (hasWriters || context.round() == 0) {
+                Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
+                if (left.isPresent()) {
+                    return left.map(failure -> Outcome.disturbed(aboutGoing(failure)));
+                }
+            }
+            if (hasWriters) {
+                records.change(context.runId(), record -> record.withMachines(running.asPlanned())
+                        .withSecondFlush(SecondFlush.DUE));
+                return running.notRead().isEmpty() && (isPatched || isRetry())
+                        ? Optional.of(stop(running))
+                        : Optional.empty();
+            }
+            guests.noteStopped(context, plan, running);
+            return otherWriters().or(() -> flush(isPatched));
+        }
+
+        private boolean isRetry() {
+            return decisions
+                    .latestAbout(context.runId(), STEPS)
+                    .filter(decision -> decision.is(Decision.RETRY))
+                    .isPresent();
+        }
+
+        private Outcome stop(RunningGuests running) {
+            Outcome asked = guests.stopAgain(context, running, step);
+            if (asked instanceof Outcome.Failed failed) {
+                return new Outcome.Failed(aboutGoing(failed.failure()), failed.mayPass(), failed.learned());
+            }
+            List<String> names =
+                    running.asPlanned().stream().map(MachineToStop::name).toList();
+            return asked instanceof Outcome.Done
+                    ? waitFor(Failure.of(
+                            GUESTS_MAY_RUN,
+                            step,
+                            "Virtual machines were asked to shut down again, and still run: %s."
+                                    .formatted(String.join(", ", names))))
+                    : asked;
+        }
+
+        /** A guest on another node may still write, and then a flush would prove nothing. */
+        private Optional<Outcome> otherWriters() {
+            if (records.of(context.runId()).flushed()) {
+                return Optional.empty();
+            }
+            return plan.ofOneServer()
+                    ? mayStop.ask(context, step, Target.listOf(plan.cluster(), going))
+                    : Optional.empty();
+        }
+
+        private Optional<Outcome> flush(boolean isPatched) {
+            Optional<Failure> unfinished = flush.advance(context, step, plan, excused);
+            if (unfinished.isEmpty()) {
+                SecondFlush next = isPatched ? SecondFlush.DONE_AFTER_PATCH : SecondFlush.NOT_DUE;
+                records.change(context.runId(), record -> record.withSecondFlush(next));
+                context.note("The volumes were flushed again.");
+            }
+            return unfinished.map(this::waitFor);
+        }
+
+        private Outcome waitFor(Failure atTimeout) {
+            if (context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
+                return Outcome.again(Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
+            }
+            flush.deleteSnapshots(context, step, plan, excused)
+                    .ifPresent(left -> context.note("A snapshot of this run may be left on a volume."));
+            return Outcome.failed(aboutGoing(atTimeout));
+        }
+
+        private Failure aboutGoing(Failure failure) {
+            return failure.onNodes(going).skippedBy(PowerOffSentences.THESE_STAY_ON);
+        }
+    }
+}
