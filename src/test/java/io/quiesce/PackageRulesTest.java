@@ -36,7 +36,8 @@ class PackageRulesTest {
             "org.springframework.beans.factory..",
             "org.springframework.boot.context.properties..",
             "org.springframework.context.annotation..",
-            "org.springframework.stereotype..");
+            "org.springframework.stereotype..",
+            "org.springframework.util..");
 
     /**
      * The dependencies that one package may have besides the JDK.

@@ -44,8 +44,12 @@ public record RecordedCheck(
      * @param approved the checks of the approved plan
      */
     public List<CheckResult> obstacles(List<RecordedCheck> approved) {
-        List<CheckResult> accepted = approved.stream()
-                .filter(this::isSameCheck)
+        return obstaclesDespite(approved.stream().filter(this::isSameCheck).toList());
+    }
+
+    /** Like {@link #obstacles}, where the caller knows which approved checks ask the same as this one. */
+    public List<CheckResult> obstaclesDespite(List<RecordedCheck> same) {
+        List<CheckResult> accepted = same.stream()
                 .flatMap(check -> check.with(FindingSeverity.NEEDS_CONSENT).stream())
                 .toList();
         return results.stream()

@@ -62,7 +62,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
         assertThat(record.bootAfter()).isNotEqualTo(record.bootBefore());
         assertThat(run.decisions()).containsExactly("operator approve");
         assertThat(run.column("select distinct node from command where root_id = ? and kind = 'act'"))
-                .containsExactly("db-1");
+                .containsExactlyInAnyOrder("db-1", "db-2");
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
     private static final double MAX_GROWTH = 12;
 
     private static final String BETWEEN = "between two hosts, median, ms";
+    private static final String OF_TURN = "commands of a turn, most";
     private static final double MAX_BETWEEN_MILLIS = 2_000;
 
     @TempDir
@@ -56,10 +58,12 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
 
         private final Map<String, Instant> rebooted = new HashMap<>();
         private final Map<String, Instant> lastCommand = new HashMap<>();
+        private final List<Integer> commandsAtReboot = new ArrayList<>();
         private int commands;
 
         TimedHosts(int size, Clock clock) {
             super("of-" + size, clock, nodeNames(size).toArray(String[]::new));
+            application("ledger", nodeNames(size).get(1));
         }
 
         @Override
@@ -68,9 +72,19 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
             String node = target.node();
             lastCommand.put(node, timeOn(node));
             if (command.line().contains("shutdown -r now")) {
-                rebooted.putIfAbsent(node, timeOn(node));
+                if (rebooted.putIfAbsent(node, timeOn(node)) == null) {
+                    commandsAtReboot.add(commands);
+                }
             }
             return super.run(target, command);
+        }
+
+        /** The most commands that were sent between the reboots of two hosts. */
+        synchronized int commandsOfTurn() {
+            return IntStream.range(1, commandsAtReboot.size())
+                    .map(i -> commandsAtReboot.get(i) - commandsAtReboot.get(i - 1))
+                    .max()
+                    .orElseThrow();
         }
 
         /** From the last command on a host to the reboot of the next, sorted. A wait that the story skips counts. */
@@ -101,6 +115,8 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         int port = 10_000;
         for (int size : SIZES) {
             text.append("    - name: of-%d%n      stack: hosts%n".formatted(size))
+                    .append(
+                            "      applications: [{ name: ledger, running: ledger status, halt: ledger stop, start: ledger start }]\n")
                     .append("      reboot: { health: check-host }\n      nodes:\n");
             for (String node : nodeNames(size)) {
                 text.append("        - { name: %s, address: 127.0.0.1, port: %d }%n".formatted(node, ++port));
@@ -119,6 +135,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         System.out.println(growth);
         assertThat(growth.usual().keySet())
                 .allSatisfy(figure -> assertThat(growth.of(figure)).as(figure).isLessThan(MAX_GROWTH));
+        assertThat(growth.of(OF_TURN)).isLessThanOrEqualTo(1);
         assertThat(growth.tenfold().get(BETWEEN)).isLessThan(MAX_BETWEEN_MILLIS);
     }
 
@@ -145,6 +162,7 @@ class SeriesBench extends SeriesStory<SeriesBench.TimedHosts> {
         List<Long> between = hosts.millisBetweenHosts();
         figures.put(BETWEEN, (double) between.get(between.size() / 2));
         figures.put("between two hosts, longest, ms", (double) between.get(between.size() - 1));
+        figures.put(OF_TURN, (double) hosts.commandsOfTurn());
         figures.put("commands", (double) hosts.commands);
         assertThat(series(run).turns(TurnState.DONE)).hasSize(size);
         figures.put("database at the end, KiB", databaseKiB() - before);

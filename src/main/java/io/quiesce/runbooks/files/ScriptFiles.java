@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -74,6 +75,22 @@ public final class ScriptFiles {
         return Stream.concat(Stream.of(PLACE + name), withFewerFolders)
                 .filter(files::containsKey)
                 .findFirst();
+    }
+
+    /** Returns the names of the scripts here that may lie in a folder, such as {@code scripts/db/}. */
+    List<String> namesIn(String folder, Predicate<String> isWanted) {
+        return files.keySet().stream()
+                .map(file -> file.substring(file.lastIndexOf('/') + 1))
+                .filter(isWanted)
+                .map(folder::concat)
+                .filter(name -> fileOf(name).isPresent())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    Optional<String> textOf(String name) {
+        return fileOf(name).map(files::get).map(FileText::text);
     }
 
     /** Whether a script of this name is here, with another text. */
@@ -200,7 +217,7 @@ public final class ScriptFiles {
         return new UnusableScript("%s exceeds the limit of %s.".formatted(subject, limit.text()), LimitExceeded.REMEDY);
     }
 
-    /** Returns the names of the scripts here that the diagrams mention, and of the files here that those use. */
+    /** Returns the names of the scripts here that the diagrams mention, of their {@link StackFiles}, and of the files that those use. */
     public Set<String> neededBy(Collection<String> diagrams) {
         Set<String> needed = new TreeSet<>();
         Deque<String> open = new ArrayDeque<>();
@@ -210,6 +227,7 @@ public final class ScriptFiles {
             }
         };
         diagrams.stream().flatMap(ScriptNames::mentionedIn).forEach(need);
+        diagrams.stream().flatMap(diagram -> StackFiles.neededBy(diagram, this)).forEach(need);
         while (!open.isEmpty()) {
             String name = open.remove();
             fileOf(name).map(files::get).filter(file -> !isTooLong(file)).stream()

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
 
 /** Halts or starts one application on several nodes together, one round at a time. */
@@ -35,7 +34,23 @@ final class ApplicationRounds {
     }
 
     /** The progress on each node after one round. */
-    record Round(Map<Target, Progress> nodes, Duration pause) {
+    record Round(ApplicationChange change, Map<Target, Progress> nodes, Duration pause) {
+
+        /** Sends the command to the nodes where it is due. */
+        Round send() {
+            List<Target> due = where(State.DUE);
+            Map<Target, Progress> after = new TreeMap<>(nodes);
+            if (!due.isEmpty()) {
+                after.putAll(change.context().fanOut().over(due, change::send));
+            }
+            return new Round(change, after, pause);
+        }
+
+        Round without(State state) {
+            Map<Target, Progress> others = new TreeMap<>(nodes);
+            where(state).forEach(others::remove);
+            return new Round(change, others, pause);
+        }
 
         List<Target> where(State state) {
             return nodes.entrySet().stream()
@@ -63,22 +78,12 @@ final class ApplicationRounds {
         }
     }
 
-    /** @param beforeSending is told, on the caller's thread, the nodes that are about to get the command */
-    Round next(
-            StepContext context,
-            Verb verb,
-            Application application,
-            List<Target> targets,
-            Consumer<List<Target>> beforeSending) {
+    /** Finds out how far the change is on each node, and sends none. */
+    Round probe(StepContext context, Verb verb, Application application, List<Target> targets) {
         ApplicationChange change = new ApplicationChange(verb, application, settings.downWithin(), context, changes);
-        Duration pause = Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE);
-        Map<Target, Progress> nodes =
-                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, change::check));
-        List<Target> due = new Round(nodes, pause).where(State.DUE);
-        if (!due.isEmpty()) {
-            beforeSending.accept(due);
-            nodes.putAll(context.fanOut().over(due, change::send));
-        }
-        return new Round(nodes, pause);
+        return new Round(
+                change,
+                new TreeMap<>(targets.isEmpty() ? Map.of() : context.fanOut().over(targets, change::check)),
+                Pauses.after(context.waited(), MIN_PAUSE, MAX_PAUSE));
     }
 }

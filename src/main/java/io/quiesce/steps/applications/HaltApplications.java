@@ -6,10 +6,13 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
+import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import java.util.List;
 import java.util.Map;
@@ -36,14 +39,24 @@ public final class HaltApplications implements Step {
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
+    private final RunValues records;
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
+    private final MayStop mayStop;
 
-    HaltApplications(AnyPlan plans, ChosenNodes nodes, StoppedApplications stopped, ApplicationRounds rounds) {
+    HaltApplications(
+            AnyPlan plans,
+            ChosenNodes nodes,
+            RunValues records,
+            StoppedApplications stopped,
+            ApplicationRounds rounds,
+            MayStop mayStop) {
+        this.records = records;
         this.plans = plans;
         this.nodes = nodes;
         this.stopped = stopped;
         this.rounds = rounds;
+        this.mayStop = mayStop;
     }
 
     @Override
@@ -51,23 +64,27 @@ public final class HaltApplications implements Step {
         plans.of(context.runId()); // throws unless the plan is approved
         List<Target> chosen = nodes.withoutSkipped(context, Set.of(SharedSteps.HALT_APPLICATIONS));
         for (Application application : RunScope.of(context).remainingApplications()) {
-            Optional<Outcome> unfinished = rounds.next(
-                            context,
-                            Verb.HALT,
-                            application,
-                            chosen,
-                            due -> recordHalt(context, application, due, chosen))
-                    .outcome(name(), SKIPPING);
+            Optional<Outcome> unfinished = halt(context, application, chosen);
             if (unfinished.isPresent()) {
                 return unfinished.get();
             }
         }
+        records.setDrained(context.runId(), chosen, true);
         return Outcome.done(
                 Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
     }
 
-    private void recordHalt(StepContext context, Application application, List<Target> due, List<Target> chosen) {
-        plans.require(context, SharedSteps.HALT_APPLICATIONS);
-        stopped.beforeHalt(context, application, due, chosen);
+    private Optional<Outcome> halt(StepContext context, Application application, List<Target> chosen) {
+        ApplicationRounds.Round round = rounds.probe(context, Verb.HALT, application, chosen);
+        List<Target> due = round.where(State.DUE);
+        if (!due.isEmpty()) {
+            Optional<Outcome> refusal = mayStop.ask(context, name(), chosen);
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+            plans.require(context, SharedSteps.HALT_APPLICATIONS);
+            stopped.beforeHalt(context, application, due, chosen);
+        }
+        return round.send().outcome(name(), SKIPPING);
     }
 }

@@ -11,6 +11,7 @@ import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class StartApplications implements Step {
 
     private final AnyPlan plans;
     private final ChosenNodes nodes;
+    private final RunValues records;
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final SkippedHosts skipped;
@@ -46,11 +48,13 @@ public final class StartApplications implements Step {
     StartApplications(
             AnyPlan plans,
             ChosenNodes nodes,
+            RunValues records,
             StoppedApplications stopped,
             ApplicationRounds rounds,
             SkippedHosts skipped) {
         this.plans = plans;
         this.nodes = nodes;
+        this.records = records;
         this.stopped = stopped;
         this.rounds = rounds;
         this.skipped = skipped;
@@ -61,7 +65,7 @@ public final class StartApplications implements Step {
         String cluster = plans.of(context.runId()).cluster();
         List<Target> chosen = SkippedHosts.without(
                 skipped.of(context.runId()), nodes.withoutSkipped(context, Set.of(SharedSteps.START_APPLICATIONS)));
-
+        records.setDrained(context.runId(), chosen, false);
         List<Application> order = new ArrayList<>(RunScope.of(context).remainingApplications());
         Collections.reverse(order);
         for (Application application : order) {
@@ -80,12 +84,11 @@ public final class StartApplications implements Step {
     }
 
     private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {
-        ApplicationRounds.Round round = rounds.next(
-                context,
-                Verb.START,
-                application,
-                targets,
-                due -> plans.require(context, SharedSteps.START_APPLICATIONS));
+        ApplicationRounds.Round probed = rounds.probe(context, Verb.START, application, targets);
+        if (!probed.where(State.DUE).isEmpty()) {
+            plans.require(context, SharedSteps.START_APPLICATIONS);
+        }
+        ApplicationRounds.Round round = probed.send();
         stopped.seenRunning(
                 context,
                 application.name(),

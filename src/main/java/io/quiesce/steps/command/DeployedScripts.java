@@ -2,6 +2,7 @@ package io.quiesce.steps.command;
 
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
@@ -25,8 +26,12 @@ public final class DeployedScripts {
     }
 
     public RunScripts of(StepContext context) {
-        return new RunScripts(
-                context, diagrams.of(context.runId()).runbook().scripts(), () -> environment(context), values);
+        return of(context, diagrams.of(context.runId()).runbook().scripts());
+    }
+
+    /** Like {@link #of(StepContext)}, for scripts that no diagram names. */
+    public RunScripts of(StepContext context, ScriptFiles scripts) {
+        return new RunScripts(context, scripts, () -> environment(context), values);
     }
 
     private Map<String, String> environment(StepContext context) {

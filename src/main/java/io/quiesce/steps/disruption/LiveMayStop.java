@@ -9,10 +9,14 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
-import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.Naming;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.changes.OpenChangeProbe;
+import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.StackSupport;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,43 +29,108 @@ import org.springframework.stereotype.Component;
 final class LiveMayStop implements MayStop {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(3);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final int MAX_NAMED = 5;
 
     private final List<StackSupport> stacks;
+    private final SpareChecks checks;
+    private final RefusedNodes refused;
     private final Plans plans;
+    private final DeployedDiagram diagrams;
     private final OpenChangeProbe openChanges;
 
-    LiveMayStop(List<StackSupport> stacks, Plans plans, OpenChangeProbe openChanges) {
-        this.openChanges = openChanges;
+    LiveMayStop(
+            List<StackSupport> stacks,
+            SpareChecks checks,
+            RefusedNodes refused,
+            Plans plans,
+            DeployedDiagram diagrams,
+            OpenChangeProbe openChanges) {
         this.stacks = stacks;
+        this.checks = checks;
+        this.refused = refused;
         this.plans = plans;
+        this.diagrams = diagrams;
+        this.openChanges = openChanges;
     }
 
     @Override
     public Optional<Outcome> ask(StepContext context, String step, Collection<Target> going) {
-        if (going.isEmpty()) {
+        List<String> nodes = going.stream().map(Target::node).toList();
+        if (nodes.isEmpty()) {
             return Optional.empty();
         }
-        List<Finding> accepted =
-                plans.of(context.runId()).map(StoredPlan::findings).orElse(List.of());
-        List<Finding> patches = openChanges.runningPatches(context, going);
-        List<Finding> obstacles = !patches.isEmpty()
-                ? patches
-                : stacks.stream()
-                        .filter(stack -> stack.stack().equals(context.cluster().stack()))
-                        .flatMap(stack -> stack.obstacles(context, going).stream())
-                        .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
-                                || (finding.severity() == FindingSeverity.NEEDS_CONSENT
-                                        && accepted.stream().noneMatch(earlier -> earlier.covers(finding))))
-                        .toList();
+        if (going.stream().anyMatch(target -> isKeptInService(context, target))) {
+            return Optional.of(refusal(context, step, nodes, "This was skipped at an earlier step. Skip it here too."));
+        }
+        List<Finding> obstacles = obstacles(context, going, nodes);
         if (obstacles.isEmpty()) {
             return Optional.empty();
         }
+        // each pause is half as long as the wait so far, since a stack may ask all its nodes
         return Optional.of(
                 context.waited().compareTo(PATIENCE) < 0
-                        ? Outcome.again(Pauses.after(context.waited(), Duration.ofSeconds(2), Duration.ofSeconds(30)))
-                        : Outcome.failed(Failure.of(CANNOT_SPARE, step, Finding.sentences(obstacles, MAX_NAMED))
-                                .onNodes(going.stream().map(Target::node).toList())
-                                .skippedBy("These nodes stay in service.")));
+                        ? Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE))
+                        : refusal(context, step, nodes, Finding.sentences(obstacles, MAX_NAMED)));
+    }
+
+    @Override
+    public boolean isKeptInService(StepContext context, Target target) {
+        return refused.wasSkipped(context.runId(), target.node());
+    }
+
+    @Override
+    public List<Finding> preflight(StepContext context, List<Finding> found) {
+        RunScope scope = RunScope.of(context);
+        List<DrawnAct> acts = diagrams.of(context.runId()).acts();
+        List<List<String>> groups = acts.stream()
+                .flatMap(act -> DrawnDisruption.selectorOf(act).stream())
+                .map(scope::remainingNodes)
+                .distinct()
+                .filter(going -> !going.isEmpty() && !DrawnDisruption.isWholeShutdown(acts, scope, going))
+                .toList();
+        return groups.isEmpty() || javaStack(scope).isPresent() ? List.of() : checks.plan(context, groups, found);
+    }
+
+    private List<Finding> obstacles(StepContext context, Collection<Target> going, List<String> nodes) {
+        RunScope scope = RunScope.of(context);
+        List<Finding> patches = openChanges.runningPatches(context, going);
+        if (!patches.isEmpty()
+                || DrawnDisruption.isWholeShutdown(diagrams.of(context.runId()).acts(), scope, nodes)) {
+            return patches;
+        }
+        Optional<StoredPlan> approved = plans.of(context.runId()).filter(plan -> plan.approvedBy() != null);
+        return javaStack(scope)
+                .map(stack -> unaccepted(
+                        stack.obstacles(context, going),
+                        approved.map(StoredPlan::findings).orElse(List.of())))
+                .orElseGet(() -> checks.obstacles(context, nodes, approved));
+    }
+
+    static List<Finding> unaccepted(List<Finding> now, List<Finding> accepted) {
+        return now.stream()
+                .filter(finding -> switch (finding.severity()) {
+                    case BLOCKS -> true;
+                    case NEEDS_CONSENT -> accepted.stream().noneMatch(earlier -> earlier.covers(finding));
+                    case INFORMS -> false;
+                })
+                .toList();
+    }
+
+    private Optional<StackSupport> javaStack(RunScope scope) {
+        return stacks.stream()
+                .filter(stack -> stack.stack().equals(scope.cluster().stack()))
+                .findFirst();
+    }
+
+    private Outcome refusal(StepContext context, String step, List<String> nodes, String why) {
+        refused.keep(context, nodes);
+        String names = Naming.firstFew(nodes, MAX_NAMED);
+        return Outcome.failed(
+                Failure.of(CANNOT_SPARE, step, "The cluster cannot spare %s now. %s".formatted(names, why))
+                        .onNodes(nodes)
+                        .skippedBy("The run goes on without taking %s down, and puts back what it has stopped."
+                                .formatted(names)));
     }
 }

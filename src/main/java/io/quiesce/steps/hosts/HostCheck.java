@@ -13,8 +13,10 @@ import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.applications.RunningApplications;
 import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.hosts.HostProbe.InspectedHost;
+import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import java.time.Duration;
@@ -51,6 +53,7 @@ public final class HostCheck {
     private final PlannedReboots reboots;
     private final NeededSecrets secrets;
     private final OpenChangeProbe openChanges;
+    private final MayStop mayStop;
 
     HostCheck(
             ChosenNodes nodes,
@@ -65,7 +68,8 @@ public final class HostCheck {
             PresenceProbe presenceProbe,
             PlannedReboots reboots,
             NeededSecrets secrets,
-            OpenChangeProbe openChanges) {
+            OpenChangeProbe openChanges,
+            MayStop mayStop) {
         this.openChanges = openChanges;
         this.nodes = nodes;
         this.diagrams = diagrams;
@@ -79,6 +83,7 @@ public final class HostCheck {
         this.presenceProbe = presenceProbe;
         this.reboots = reboots;
         this.secrets = secrets;
+        this.mayStop = mayStop;
     }
 
     /**
@@ -147,7 +152,8 @@ public final class HostCheck {
         findings.addAll(leftOut(scope, runner));
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
-        return findings;
+        findings.addAll(mayStop.preflight(context, findings));
+        return ApplicationFindings.joined(findings);
     }
 
     private List<Finding> beforeOff(

@@ -37,10 +37,15 @@ public final class PresenceProbe {
         this.presenceListener = presenceListener;
     }
 
+    /** Returns the command that any node that is up answers with exit code 0. */
+    public static Command command() {
+        return Command.read("still-there", CommandLine.of("true"), DEADLINE);
+    }
+
     /** @param targets at least one node */
     public Map<Target, Sighting> ask(Collection<Target> targets, CommandRunner runner) {
         return fanOut.over(targets, target -> {
-            CommandResult probe = runner.run(target, Command.read("still-there", CommandLine.of("true"), DEADLINE));
+            CommandResult probe = runner.run(target, command());
             Sighting sighting =
                     new Sighting(probe, Sighting.mayBeOff(probe) ? powerOf(target, runner) : Optional.empty());
             presenceListener.saw(target, sighting.presence());

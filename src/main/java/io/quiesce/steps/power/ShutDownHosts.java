@@ -8,9 +8,11 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
+import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.hosts.OwnControllers;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.StackSupport;
@@ -48,6 +50,8 @@ public final class ShutDownHosts implements Step {
     private final List<StackSupport> stacks;
     private final OwnControllers controllers;
     private final GoOffRequest request;
+    private final HaltAgain haltAgain;
+    private final MayStop mayStop;
 
     ShutDownHosts(
             AnyPlan plans,
@@ -56,7 +60,9 @@ public final class ShutDownHosts implements Step {
             RunValues records,
             List<StackSupport> stacks,
             OwnControllers controllers,
-            GoOffRequest request) {
+            GoOffRequest request,
+            HaltAgain haltAgain,
+            MayStop mayStop) {
         this.plans = plans;
         this.nodes = nodes;
         this.machines = machines;
@@ -64,6 +70,8 @@ public final class ShutDownHosts implements Step {
         this.stacks = stacks;
         this.controllers = controllers;
         this.request = request;
+        this.haltAgain = haltAgain;
+        this.mayStop = mayStop;
     }
 
     @Override
@@ -83,6 +91,11 @@ public final class ShutDownHosts implements Step {
             // skipping this failure leaves the nodes on; it does not waive the debt
             return Outcome.disturbed(
                     owed.get().about(name(), going.stream().map(Target::node).toList()));
+        }
+        Optional<Outcome> refusal =
+                haltAgain.beforePowerOff(context, name(), going).or(() -> mayStop.ask(context, name(), going));
+        if (refusal.isPresent()) {
+            return refusal.get();
         }
         plans.require(context, SharedSteps.SHUT_DOWN_HOSTS);
         controllers.beforeChange(context.runId(), going, context.runner());

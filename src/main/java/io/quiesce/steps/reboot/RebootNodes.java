@@ -3,6 +3,7 @@ package io.quiesce.steps.reboot;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.SharedSteps;
@@ -16,21 +17,26 @@ import org.springframework.stereotype.Component;
 @Component
 final class RebootNodes {
 
-    /** A node that a person skips at one of these steps is left out of both. */
-    private static final Set<String> PHASE = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
+    /** A node that a person skips at one of these steps is left out of all. */
+    private static final Set<String> PHASE =
+            Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
 
     private final ChosenNodes nodes;
     private final List<StackSupport> stacks;
     private final MayStop mayStop;
+    private final HaltAgain haltAgain;
 
-    RebootNodes(ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop) {
+    RebootNodes(ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop, HaltAgain haltAgain) {
         this.nodes = nodes;
         this.stacks = stacks;
         this.mayStop = mayStop;
+        this.haltAgain = haltAgain;
     }
 
     List<Target> of(StepContext context) {
-        return nodes.withoutSkipped(context, PHASE);
+        return nodes.withoutSkipped(context, PHASE).stream()
+                .filter(target -> !mayStop.isKeptInService(context, target))
+                .toList();
     }
 
     boolean isAnySkipped(StepContext context) {
@@ -56,6 +62,7 @@ final class RebootNodes {
                 .findFirst()
                 .map(failure -> Outcome.disturbed(
                         failure.about(step, going.stream().map(Target::node).toList())))
+                .or(() -> haltAgain.beforeReboot(context, step, going))
                 .or(() -> mayStop.ask(context, step, going));
     }
 }

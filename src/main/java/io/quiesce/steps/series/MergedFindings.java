@@ -7,6 +7,7 @@ import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.RecordedCheck;
 import io.quiesce.steps.plan.ComposedSurvey;
+import io.quiesce.steps.support.ApplicationFindings;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -68,9 +69,9 @@ final class MergedFindings {
                         .add(finding.subject(), child);
             }
         }
-        return same.values().stream()
+        return ApplicationFindings.joined(same.values().stream()
                 .map(places -> about(places.subject(), places.first))
-                .toList();
+                .toList());
     }
 
     /** The merged checks have no command, so the series never repeats them itself. */

@@ -7,8 +7,7 @@ import java.util.List;
 /** The findings about the applications of the inventory. */
 public enum ApplicationCode implements FindingCode {
     RUNS("The application {application} runs on {nodes}.", "application", "nodes"),
-    RUNS_NOWHERE(
-            "The application {application} runs nowhere: its running line says no on {nodes}.", "application", "nodes"),
+    RUNS_NOWHERE("The application {application} does not run on {nodes}.", "application", "nodes"),
     NOT_SEEN_RUNNING(
             "The application {application} runs on no node that could tell: its running line says no on {nodes}.",
             "application",

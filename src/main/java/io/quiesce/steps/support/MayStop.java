@@ -3,7 +3,9 @@ package io.quiesce.steps.support;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.Finding;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,4 +22,16 @@ public interface MayStop {
      *     sending its change: another round for a while, and then a failure
      */
     Optional<Outcome> ask(StepContext context, String step, Collection<Target> going);
+
+    /** Whether a person has answered a "no" by skipping the node. The run then never takes it out of service. */
+    boolean isKeptInService(StepContext context, Target target);
+
+    /**
+     * Asks as a pre-flight check, for each disruption of the runbook, so that the approver can accept a warning. A
+     * stack in Java does that in its own checks.
+     *
+     * @param found what the pre-flight checks have found so far
+     * @return more findings for the plan
+     */
+    List<Finding> preflight(StepContext context, List<Finding> found);
 }

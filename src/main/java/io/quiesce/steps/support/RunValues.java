@@ -2,6 +2,7 @@ package io.quiesce.steps.support;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
+import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.Lease;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.camunda.spin.json.SpinJsonNode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -25,6 +27,9 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class RunValues {
+
+    /** No placeholder can have this name. */
+    private static final String DRAINED = "drained nodes";
 
     private final RecordPerRun<DrawnRecord> records;
 
@@ -56,6 +61,19 @@ public final class RunValues {
     /** Returns what {@link #keep(String, String, List)} has stored; empty if nothing. */
     public List<String> kept(String runId, String name) {
         return records.of(runId).values().getOrDefault(name, List.of());
+    }
+
+    /** The nodes on which the run has halted the applications, and not begun to start them again. */
+    public List<String> drained(String runId) {
+        return kept(runId, DRAINED);
+    }
+
+    public void setDrained(String runId, Collection<Target> targets, boolean isDrained) {
+        Set<String> nodes = new TreeSet<>(drained(runId));
+        List<String> named = targets.stream().map(Target::node).toList();
+        if (isDrained ? nodes.addAll(named) : nodes.removeAll(named)) {
+            keep(runId, DRAINED, List.copyOf(nodes));
+        }
     }
 
     /** Returns empty until the piece of work has stored some progress. */

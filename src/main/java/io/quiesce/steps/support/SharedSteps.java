@@ -17,6 +17,7 @@ public final class SharedSteps {
     public static final String SHUT_DOWN_HOSTS = "shutDownHosts";
     public static final String SWITCH_ON_HOSTS = "switchOnHosts";
     public static final String PATCH_HOSTS = "patchHosts";
+    public static final String STOP_AGAIN = "stopAgain";
     public static final String REBOOT_HOSTS = "rebootHosts";
 
     private static final Set<String> LISTED = Set.of(
@@ -30,6 +31,7 @@ public final class SharedSteps {
             SHUT_DOWN_HOSTS,
             SWITCH_ON_HOSTS,
             PATCH_HOSTS,
+            STOP_AGAIN,
             REBOOT_HOSTS);
 
     private SharedSteps() {}

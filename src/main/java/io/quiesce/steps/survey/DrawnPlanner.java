@@ -21,6 +21,7 @@ import io.quiesce.steps.plan.DrawnRow.Part;
 import io.quiesce.steps.plan.DrawnRow.Review;
 import io.quiesce.steps.support.CommandInputs;
 import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
@@ -45,6 +46,7 @@ public final class DrawnPlanner {
     private static final Set<String> ROW_INPUTS =
             Set.of("nodes", "atOnce", "ask", "command", "acts", "before", "after", "askOn");
 
+    private final List<DrawnAct> acts;
     private final RunScope scope;
     private final Map<String, List<String>> knownValues;
 
@@ -57,14 +59,15 @@ public final class DrawnPlanner {
     private final Map<String, String> scriptTexts = new HashMap<>();
     private final Set<List<String>> idle = new HashSet<>();
 
-    private DrawnPlanner(RunScope scope, Map<String, List<String>> values) {
+    private DrawnPlanner(List<DrawnAct> acts, RunScope scope, Map<String, List<String>> values) {
+        this.acts = acts;
         this.scope = scope;
         this.knownValues = new HashMap<>(values);
     }
 
     /** @param values the placeholder values known so far */
     public static DrawnPlan plan(List<DrawnAct> acts, RunScope scope, Map<String, List<String>> values) {
-        DrawnPlanner planner = new DrawnPlanner(scope, values);
+        DrawnPlanner planner = new DrawnPlanner(acts, scope, values);
         if (acts.size() > DrawnRunbook.MAX_ACTS) {
             planner.findings.add(
                     Finding.blocks(scope.lease().runbook(), DiagramCode.TOO_MANY_STEPS, DrawnRunbook.MAX_ACTS));
@@ -85,7 +88,8 @@ public final class DrawnPlanner {
 
     private void add(DrawnAct act) {
         Optional<String> refusal = scope.refusal(act.input("nodes"))
-                .or(() -> act.input("askOn").isEmpty() ? Optional.empty() : scope.refusal(act.input("askOn")));
+                .or(() -> act.input("askOn").isEmpty() ? Optional.empty() : scope.refusal(act.input("askOn")))
+                .or(() -> DrawnDisruption.selectorOf(act).flatMap(scope::refusal));
         if (refusal.isPresent()) {
             findings.add(Finding.blocks(act.name(), DiagramCode.INVALID_NODES, refusal.get()));
         } else if (hasNobodyToAsk(act)) {
@@ -115,6 +119,7 @@ public final class DrawnPlanner {
             case SharedSteps.SWITCH_ON_HOSTS -> addCommand(act, "switch on", PlannedPower.ON);
             case SharedSteps.PATCH_HOSTS ->
                 linesOf(act, RebootOption.PATCH).ifPresent(lines -> addCommand(act, "patch: " + lines, null));
+            case SharedSteps.STOP_AGAIN -> addRepetition(act);
             case SharedSteps.REBOOT_HOSTS ->
                 addCommand(
                         act,
@@ -128,6 +133,12 @@ public final class DrawnPlanner {
                 addCheck(act, Part.AFTER, fillIn(act, "after"));
             }
         }
+    }
+
+    private void addRepetition(DrawnAct act) {
+        DrawnDisruption.repeatedBy(act.path(), acts)
+                .filter(change -> RebootOption.PATCH.isOn(scope.lease().settings()))
+                .ifPresent(change -> addCommand(act, fillIn(change, "command"), null));
     }
 
     private void addHealthCheck(DrawnAct act) {

@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.quiesce.command.FanOut;
+import io.quiesce.execution.changes.OpenChanges;
 import java.time.Clock;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class StepContextRulesTest {
                 .that()
                 .resideInAPackage("io.quiesce.execution..")
                 .and()
-                .doNotBelongToAnyOf(StepContext.class, StepServices.class, ApprovedPlans.class)
+                .doNotBelongToAnyOf(StepContext.class, StepServices.class, ApprovedPlans.class, OpenChanges.class)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.quiesce.inventory..", "io.quiesce.lease..", "io.quiesce.plan..")

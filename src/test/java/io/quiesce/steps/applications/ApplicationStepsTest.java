@@ -20,6 +20,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.plan.OpenChange;
+import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.hosts.ApprovedRun;
 import java.time.Duration;
@@ -54,7 +55,13 @@ class ApplicationStepsTest {
     }
 
     private HaltApplications haltStep(Duration later) {
-        return new HaltApplications(run.plans, run.nodes, new StoppedApplications(tries.openChanges()), rounds(later));
+        return new HaltApplications(
+                run.plans,
+                run.nodes,
+                run.records,
+                new StoppedApplications(tries.openChanges()),
+                rounds(later),
+                new SpareNodes());
     }
 
     private Outcome halt(String attempt, Duration later) {
@@ -65,6 +72,7 @@ class ApplicationStepsTest {
         return new StartApplications(
                         run.plans,
                         run.nodes,
+                        run.records,
                         new StoppedApplications(tries.openChanges()),
                         rounds(later),
                         run.skippedHosts())

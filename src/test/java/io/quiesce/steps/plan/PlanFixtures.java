@@ -79,7 +79,16 @@ public final class PlanFixtures {
             String name, String bean, Map<String, String> inputs, Placement placement, ScriptFiles scripts) {
         StepDescription step = STEPS.find(bean).orElseThrow();
         return new DrawnAct(
-                "x", List.of("Task_" + name), name, step, inputs, placement, DrawnAct.Stage.LATER, List.of(), scripts);
+                "x",
+                List.of("Task_" + name),
+                name,
+                step,
+                inputs,
+                placement,
+                DrawnAct.Stage.LATER,
+                List.of(),
+                scripts,
+                Map.of());
     }
 
     public static RunScope whole(Cluster cluster) {

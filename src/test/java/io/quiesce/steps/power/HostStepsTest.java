@@ -15,6 +15,8 @@ import io.quiesce.inventory.Stack;
 import io.quiesce.lease.MachinesInMemory;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
+import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.applications.HaltAgainFixture;
 import io.quiesce.steps.hosts.ApprovedRun;
 import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.hosts.EngineHost;
@@ -86,7 +88,9 @@ class HostStepsTest {
                         run.decisions,
                         new EngineHost(folder.resolve("machine-id")),
                         new BlockerWait(new DrainSettings(
-                                Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1)))));
+                                Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofMinutes(1)))),
+                HaltAgainFixture.of(run),
+                new SpareNodes());
     }
 
     private Outcome waitUntilOff() {

@@ -26,6 +26,10 @@ public enum OpenVStorageFailureReason implements FailureReason {
     SNAPSHOTS_LEFT,
     /** A new snapshot has not reached the backend yet. */
     SNAPSHOT_IN_TRANSFER,
+    /** Arakoon would lose its quorum without the server. */
+    QUORUM_AT_RISK,
+    /** The cluster needs the node for a transaction log, for its backend or for RabbitMQ. */
+    NODE_NEEDED,
     /** A node that the plan powers off earlier is not down. */
     EARLIER_NODE_UP,
     /** The power of a node could not be cut. */

@@ -29,6 +29,7 @@ import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.camunda.bpm.model.bpmn.instance.camunda.CamundaIn;
+import org.camunda.bpm.model.bpmn.instance.camunda.CamundaProperties;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 
 /** Lists the acts of a runbook and of the phases that it calls, in the order in which a run reaches them. */
@@ -176,7 +177,28 @@ final class ActCollector {
                 .map(FlowNode::getId)
                 .toList();
         return new DrawnAct(
-                diagram.id(), path, name, step, inputs, route.placement(), stageOf(route), route.after(), scripts);
+                diagram.id(),
+                path,
+                name,
+                step,
+                inputs,
+                route.placement(),
+                stageOf(route),
+                route.after(),
+                scripts,
+                properties(task, call.filter(any -> step.input("command")
+                        .filter(StepInput::ofCall)
+                        .isPresent())));
+    }
+
+    private static Map<String, String> properties(ServiceTask task, Optional<CallActivity> call) {
+        Map<String, String> properties = new HashMap<>();
+        Stream.<FlowNode>concat(call.stream(), Stream.of(task))
+                .flatMap(node -> Diagram.extensions(node, CamundaProperties.class))
+                .flatMap(all -> all.getCamundaProperties().stream())
+                .filter(one -> one.getCamundaName() != null && one.getCamundaValue() != null)
+                .forEach(one -> properties.put(one.getCamundaName(), one.getCamundaValue()));
+        return properties;
     }
 
     private static Stage stageOf(Route route) {

@@ -3,6 +3,7 @@ package io.quiesce.runbooks.rules.drawn;
 import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.runbooks.rules.model.Contents;
 import io.quiesce.runbooks.rules.model.Diagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
@@ -19,14 +20,13 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
  *
  * @param shippedActs the acts that it would have if each process and each script with a shipped name were the shipped one
  * @param differences one for each edited process that has a shipped id
- * @param scripts those of its deployment
  * @param editedScripts the names of the scripts and used files that differ from the shipped ones
  */
 public record DrawnRunbook(
         Outline outline,
         List<DrawnAct> shippedActs,
         List<DiagramDifference> differences,
-        ScriptFiles scripts,
+        StackFiles stackFiles,
         List<String> editedScripts) {
 
     /** Calls within calls multiply, so a few small files could list millions. A list ends with one act too many. */
@@ -54,6 +54,7 @@ public record DrawnRunbook(
         Contents contents = Contents.of(files, steps);
         ScriptFiles scripts = new ScriptFiles(files);
         ScriptFiles shippedScripts = new ScriptFiles(shippedFiles);
+        StackFiles stackFiles = new StackFiles(scripts, shippedScripts);
         Outline outline = ActCollector.collect(runbook, contents.diagrams(), contents, scripts);
         List<String> editedScripts = editedScripts(outline, shippedScripts);
         List<Diagram> edited = Optional.ofNullable(contents.diagrams().get(runbook)).stream()
@@ -62,7 +63,7 @@ public record DrawnRunbook(
                 .filter(diagram -> !Objects.equals(shippedFiles.get(fileOf(diagram.id())), files.get(diagram.file())))
                 .toList();
         if (edited.isEmpty() && editedScripts.isEmpty()) {
-            return new DrawnRunbook(outline, outline.acts(), List.of(), scripts, List.of());
+            return new DrawnRunbook(outline, outline.acts(), List.of(), stackFiles, List.of());
         }
         Map<String, Diagram> restored = new HashMap<>(contents.diagrams());
         // an original may call phases that the edited copy has dropped
@@ -81,7 +82,12 @@ public record DrawnRunbook(
                 .flatMap(copy -> DiagramDifference.between(restored.getOrDefault(copy.id(), copy), copy).stream())
                 .toList();
         Outline shipped = ActCollector.collect(runbook, restored, contents, scripts.replacedBy(shippedScripts));
-        return new DrawnRunbook(outline, shipped.acts(), differences, scripts, editedScripts);
+        return new DrawnRunbook(outline, shipped.acts(), differences, stackFiles, editedScripts);
+    }
+
+    /** Returns the scripts of its deployment. */
+    public ScriptFiles scripts() {
+        return stackFiles.deployed();
     }
 
     private static List<String> editedScripts(Outline outline, ScriptFiles shipped) {

@@ -18,6 +18,7 @@ import java.util.Optional;
  *     declare are dropped, because they have no effect
  * @param after the names of the activities directly before the step; several where paths merge
  * @param scripts the scripts that its commands may name
+ * @param properties the extension properties of its task, and of the call that supplies its command
  */
 public record DrawnAct(
         String process,
@@ -28,7 +29,8 @@ public record DrawnAct(
         Placement placement,
         Stage stage,
         List<String> after,
-        ScriptFiles scripts) {
+        ScriptFiles scripts,
+        Map<String, String> properties) {
 
     /** Where a step stands relative to the first plan of its run. */
     public enum Stage {
@@ -42,6 +44,7 @@ public record DrawnAct(
         declared.keySet().removeIf(input -> step.input(input).isEmpty());
         declared.replaceAll((input, value) -> value.strip());
         inputs = Map.copyOf(declared);
+        properties = Map.copyOf(properties);
         path = List.copyOf(path);
         after = List.copyOf(after);
     }
@@ -61,6 +64,11 @@ public record DrawnAct(
         return inputs.getOrDefault(input, "");
     }
 
+    /** Returns an extension property, unless it is blank. */
+    public Optional<String> property(String property) {
+        return Optional.ofNullable(properties.get(property)).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
     /** Returns the script that the command in an input begins with. */
     public Optional<Script> script(String input) {
         return scripts.calledBy(input(input));
@@ -68,7 +76,7 @@ public record DrawnAct(
 
     /** Returns a copy with the input values of an actual run. */
     public DrawnAct with(Map<String, String> given) {
-        return new DrawnAct(process, path, name, step, given, placement, stage, after, scripts);
+        return new DrawnAct(process, path, name, step, given, placement, stage, after, scripts, properties);
     }
 
     /** The ids of process and element, which together name a step within a runbook and its phases. */

@@ -18,6 +18,7 @@ import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.runbooks.approval.PlanView;
+import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanFixtures;
 import io.quiesce.transcript.Decisions;
@@ -125,8 +126,7 @@ class DestroyVirtualMachinesTest {
     }
 
     private Outcome destroy() {
-        GuestsOfPlan guests = new GuestsOfPlan(
-                decisions, (context, step, going) -> Optional.empty(), new ChangesInEffect(openChanges));
+        GuestsOfPlan guests = new GuestsOfPlan(decisions, new SpareNodes(), new ChangesInEffect(openChanges));
         StepServices services =
                 new StepServices(locks.leases(), null, approved, null, new FanOut(Runnable::run, 1), null);
         return new DestroyVirtualMachines(decisions, guests)

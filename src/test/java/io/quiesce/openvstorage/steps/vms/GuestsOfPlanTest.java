@@ -8,6 +8,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.steps.SpareNodes;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.TranscriptsInMemory;
 import io.quiesce.transcript.decisions.Answer;
@@ -41,7 +42,7 @@ class GuestsOfPlanTest {
         ScriptedCommandRunner hosts = new ScriptedCommandRunner();
         hosts.when(".*virsh.*").losesTheLine();
 
-        new GuestsOfPlan(decisions, (context, step, going) -> Optional.empty(), null)
+        new GuestsOfPlan(decisions, new SpareNodes(), null)
                 .read(
                         plan,
                         new StepContext(

@@ -11,6 +11,7 @@ import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepServices;
 import io.quiesce.inventory.Application;
+import io.quiesce.steps.SpareNodes;
 import io.quiesce.steps.StepTries;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.vxvm.volumes.ClusterMount;
@@ -30,14 +31,8 @@ class NodeRoundTest {
     private NodeRound round(String attempt, int minutesLater) {
         Duration later = Duration.ofMinutes(minutesLater);
         VxvmSettings settings = new VxvmSettings(Duration.ofMinutes(10), Duration.ZERO);
-        LeaveSteps steps = new LeaveSteps(
-                null,
-                settings,
-                null,
-                tries.transcript(),
-                tries.changes(later),
-                (context, step, going) -> Optional.empty(),
-                null);
+        LeaveSteps steps =
+                new LeaveSteps(null, settings, null, tries.transcript(), tries.changes(later), new SpareNodes(), null);
         StepServices services = ServicesForSteps.of(tries.transcript(), StepTries.clock(later));
         return new NodeRound(steps, "Step", tries.context(attempt, services), new Target("vx", "vx1"), null);
     }

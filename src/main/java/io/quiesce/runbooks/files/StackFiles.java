@@ -1,0 +1,73 @@
+package io.quiesce.runbooks.files;
+
+import io.quiesce.command.Script;
+import io.quiesce.command.ScriptNames;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The files of a stack that Quiesce uses although no diagram names them: {@code may-stop}, with any extension, and
+ * {@code stack.yml}. They lie in {@code scripts/<stack>/}, and are deployed with each runbook of that stack.
+ *
+ * @param shipped for a deployment that is older than these files
+ */
+public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
+
+    private static final Pattern MAY_STOP = Pattern.compile("may-stop(\\.\\w+)?");
+    private static final String DESCRIPTION = "stack.yml";
+    private static final Pattern PROCESS_ID =
+            Pattern.compile("process\\b[^<>]{0,1000}?\\sid=[\"']([a-z][a-z0-9-]{0,254})");
+
+    /**
+     * Returns the script that says whether a cluster of this stack can spare nodes.
+     *
+     * @throws UnusableScript if there is one that cannot be run, or there are several
+     */
+    public Optional<Script> mayStop(String stack) {
+        return mayStopIn(deployed, stack).or(() -> mayStopIn(shipped, stack));
+    }
+
+    /** Returns the text of the stack's {@code stack.yml}. */
+    public Optional<String> description(String stack) {
+        String name = folderOf(stack) + DESCRIPTION;
+        return deployed.textOf(name).or(() -> shipped.textOf(name));
+    }
+
+    private static Optional<Script> mayStopIn(ScriptFiles files, String stack) {
+        List<String> names = files.namesIn(folderOf(stack), MAY_STOP.asMatchPredicate());
+        if (names.size() > 1) {
+            throw new UnusableScript(
+                    "The stack %s has the scripts %s, expected one.".formatted(stack, String.join(" and ", names)),
+                    "Remove all but one, and deploy again.");
+        }
+        return names.stream().findFirst().map(files::require);
+    }
+
+    /** Returns those of the files that belong to the stacks whose names begin the ids of the diagram's processes. */
+    static Stream<String> neededBy(String diagram, ScriptFiles files) {
+        return PROCESS_ID
+                .matcher(diagram)
+                .results()
+                .flatMap(id -> possibleStacks(id.group(1)))
+                .flatMap(stack ->
+                        files
+                                .namesIn(
+                                        folderOf(stack),
+                                        MAY_STOP.asMatchPredicate().or(DESCRIPTION::equals))
+                                .stream());
+    }
+
+    /** The name of a stack may have hyphens itself. */
+    private static Stream<String> possibleStacks(String process) {
+        return IntStream.range(1, process.length())
+                .filter(end -> process.charAt(end) == '-')
+                .mapToObj(end -> process.substring(0, end));
+    }
+
+    private static String folderOf(String stack) {
+        return ScriptNames.FOLDER + stack + "/";
+    }
+}

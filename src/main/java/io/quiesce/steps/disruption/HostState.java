@@ -1,0 +1,51 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.Applications;
+import io.quiesce.hosts.CheckOutput;
+import io.quiesce.inventory.Application;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.RunScope;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What a host that stays in service has answered.
+ *
+ * @param silence why it does not answer; empty if it does
+ * @param running the applications that were seen running on it
+ * @param health the result of the inventory's health check, if it was run
+ */
+record HostState(String node, Optional<String> silence, Set<String> running, Optional<CheckResult> health) {
+
+    /** Asks one host. Changes nothing. */
+    static HostState read(Target target, RunScope scope, boolean withHealth, CommandRunner runner) {
+        String node = target.node();
+        CommandResult probe = runner.run(target, PresenceProbe.command());
+        if (!(probe instanceof Exited exited && exited.ok())) {
+            return new HostState(node, Optional.of(Reading.endingText(probe)), Set.of(), Optional.empty());
+        }
+        Set<String> running = scope.remainingApplications().stream()
+                .filter(application -> new Applications(runner)
+                        .runs(target, application)
+                        .asOptional()
+                        .orElse(false))
+                .map(Application::name)
+                .collect(Collectors.toSet());
+        Optional<CheckResult> health = scope.cluster()
+                .rebootOf(node)
+                .health()
+                .filter(line -> withHealth)
+                .map(line -> runner.run(
+                        target, Command.read("check", line, SpareChecks.TIMEOUT).fromUser()))
+                .map(result -> new CheckOutput(RemainingHosts.HEALTH, scope.cluster()).read(node, node, result));
+        return new HostState(node, Optional.empty(), running, health);
+    }
+}

@@ -1,0 +1,85 @@
+package io.quiesce.steps.disruption;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.FilledLine;
+import io.quiesce.command.Script;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.CheckOutput;
+import io.quiesce.plan.CheckResult;
+import io.quiesce.plan.CheckStatus;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
+import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.UnusableScript;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.command.DeployedScripts;
+import io.quiesce.steps.command.RunScripts;
+import io.quiesce.steps.support.CommandPace;
+import io.quiesce.steps.support.RunScope;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Runs the script {@code may-stop} of a cluster's stack. Thread-safe. */
+@Component
+final class MayStopScript {
+
+    static final String NAME = "Cluster can spare the host";
+
+    private final DeployedDiagram diagrams;
+    private final DeployedScripts scripts;
+
+    MayStopScript(DeployedDiagram diagrams, DeployedScripts scripts) {
+        this.diagrams = diagrams;
+        this.scripts = scripts;
+    }
+
+    /** @param line empty if no script could be run */
+    record Answer(String line, CheckResult result) {}
+
+    /** Returns empty if the stack has no such script. */
+    Optional<Answer> ask(StepContext context, Collection<String> going) {
+        RunScope scope = RunScope.of(context);
+        Drawn drawn = diagrams.of(context.runId());
+        try {
+            return drawn.runbook()
+                    .stackFiles()
+                    .mayStop(scope.cluster().stack().id())
+                    .map(script -> run(context, script, going, scope.targets(candidates(drawn.acts(), scope, going))));
+        } catch (UnusableScript unusable) {
+            String why = unusable.getMessage() + " " + unusable.remedy();
+            return Optional.of(
+                    new Answer("", CheckResult.of(NAME, scope.cluster().name(), CheckStatus.UNKNOWN, why)));
+        }
+    }
+
+    private Answer run(StepContext context, Script script, Collection<String> going, List<Target> candidates) {
+        String line = FilledLine.of(script.name() + " {{node}}").with(Map.of("node", List.copyOf(going)));
+        Command check = Command.read("may-stop", line, SpareChecks.TIMEOUT);
+        RunScripts sender = scripts.of(context, ScriptFiles.of(script.files()));
+        Map<Target, CommandResult> answers = sender.firstAnswer(
+                line, candidates, target -> sender.runner().run(target, check), CheckOutput::isAnswer);
+        return new Answer(line, new CheckOutput(NAME, context.cluster()).ofCluster(answers));
+    }
+
+    /**
+     * Returns the nodes to ask, the going ones last. A client may belong to another cluster too, so they are those
+     * that answer the runbook's other scripts for the cluster, unless all of these go.
+     */
+    static List<String> candidates(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
+        List<String> drawn = acts.stream()
+                .filter(act -> act.script("command").isPresent())
+                .filter(act ->
+                        act.input("ask").equals("first") || act.input("atOnce").equals(CommandPace.ANY))
+                .flatMap(act -> scope.remainingNodes(act.input("nodes")).stream())
+                .distinct()
+                .toList();
+        return (going.containsAll(drawn) ? scope.remainingNodes("all") : drawn)
+                .stream().sorted(Comparator.comparing(going::contains)).toList();
+    }
+}

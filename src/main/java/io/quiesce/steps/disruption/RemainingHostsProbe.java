@@ -1,0 +1,106 @@
+package io.quiesce.steps.disruption;
+
+import static java.util.function.Predicate.not;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Application;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.Plans;
+import io.quiesce.plan.Finding;
+import io.quiesce.series.Series;
+import io.quiesce.series.SeriesStore;
+import io.quiesce.series.TurnProgress;
+import io.quiesce.series.TurnState;
+import io.quiesce.steps.support.ApplicationFindings;
+import io.quiesce.steps.support.RunScope;
+import io.quiesce.steps.support.RunValues;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/** Asks the hosts around those that go, and recalls what ran on them when the plans were made. Thread-safe. */
+@Component
+final class RemainingHostsProbe {
+
+    private final ChildRuns children;
+    private final SeriesStore seriesStore;
+    private final Plans plans;
+    private final RunValues values;
+
+    RemainingHostsProbe(ChildRuns children, SeriesStore seriesStore, Plans plans, RunValues values) {
+        this.children = children;
+        this.seriesStore = seriesStore;
+        this.plans = plans;
+        this.values = values;
+    }
+
+    /** @param found the findings of the run's own plan */
+    RemainingHosts neighbours(StepContext context, Collection<String> going, List<Finding> found) {
+        return ask(context, going, found, true);
+    }
+
+    /** Asks only the hosts that the run's series has finished, and leaves their health to the stack. */
+    RemainingHosts done(StepContext context, Collection<String> going) {
+        return ask(context, going, List.of(), false);
+    }
+
+    private RemainingHosts ask(StepContext context, Collection<String> going, List<Finding> found, boolean isDefault) {
+        RunScope scope = RunScope.of(context);
+        Optional<ChildRun> child = children.of(context.runId());
+        Neighbours neighbours = neighbours(scope, going, child.flatMap(one -> seriesStore.of(one.parentId())));
+        List<Target> asked = scope.targets(isDefault ? neighbours.around(going) : neighbours.doneBefore(going));
+        List<HostState> hosts = asked.isEmpty()
+                ? List.of()
+                : List.copyOf(context.fanOut()
+                        .over(asked, target -> HostState.read(target, scope, isDefault, context.runner()))
+                        .values());
+
+        List<Finding> earlier = new ArrayList<>(found);
+        child.filter(one -> !one.planOnly() && !hosts.isEmpty())
+                .flatMap(one -> plans.of(one.parentId()))
+                .ifPresent(ofSeries -> earlier.addAll(ofSeries.findings()));
+        return new RemainingHosts(scope.cluster().name(), hosts, planned(scope, going, earlier));
+    }
+
+    /** Leaves out what the run itself has halted on other hosts, and what it was told not to rely on. */
+    private Map<String, Set<String>> planned(RunScope scope, Collection<String> going, List<Finding> findings) {
+        Set<String> halted = new HashSet<>(values.drained(scope.lease().runId()));
+        halted.removeAll(going);
+        Map<String, Set<String>> planned = ApplicationFindings.running(findings);
+        planned.keySet()
+                .retainAll(scope.remainingApplications().stream()
+                        .map(Application::name)
+                        .toList());
+        planned.values().forEach(nodes -> nodes.removeAll(halted));
+        return planned;
+    }
+
+    private Neighbours neighbours(RunScope scope, Collection<String> going, Optional<Series> series) {
+        List<TurnProgress> turns =
+                series.filter(one -> !one.ofSite()).map(Series::turns).orElse(List.of());
+        Set<String> order = new LinkedHashSet<>(nodesOf(turns.stream()));
+        order.addAll(scope.cluster().nodeNames());
+        order.retainAll(new HashSet<>(scope.remainingNodes("all")));
+        values.off(scope.lease().runId()).stream().filter(not(going::contains)).forEach(order::remove);
+        Set<String> sharing = scope.remainingApplications().stream()
+                .filter(application -> going.stream().anyMatch(application::mayRunOn))
+                .flatMap(application -> application.nodes().stream().flatMap(Collection::stream))
+                .collect(Collectors.toSet());
+        Set<String> done = Set.copyOf(nodesOf(turns.stream().filter(turn -> turn.state() == TurnState.DONE)));
+        return new Neighbours(List.copyOf(order), done, sharing);
+    }
+
+    private static List<String> nodesOf(Stream<TurnProgress> turns) {
+        return turns.flatMap(turn -> turn.turn().nodes().stream()).toList();
+    }
+}

@@ -1,0 +1,66 @@
+package io.quiesce.steps.reboot;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.SentSteps;
+import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import io.quiesce.steps.command.DrawnCommand;
+import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.DrawnDisruption;
+import io.quiesce.steps.support.RebootOption;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Described(
+        name = "Stop again after the patch",
+        keywords = {"drain", "repeatAfterPatch"},
+        internal = true,
+        text = "A patch may start services again. If the run was started with patch, this step repeats the last "
+                + "earlier change that has the property repeatAfterPatch, on the chosen nodes that await their reboot.",
+        parts = ChosenNodes.class,
+        destructive = true,
+        plan = true)
+@Component
+final class StopAgain implements Step {
+
+    private final RebootNodes nodes;
+    private final NodeReboots reboots;
+    private final DeployedDiagram diagrams;
+    private final SentSteps steps;
+    private final DrawnCommand command;
+
+    StopAgain(RebootNodes nodes, NodeReboots reboots, DeployedDiagram diagrams, SentSteps steps, DrawnCommand command) {
+        this.nodes = nodes;
+        this.reboots = reboots;
+        this.diagrams = diagrams;
+        this.steps = steps;
+        this.command = command;
+    }
+
+    @Override
+    public Outcome run(StepContext context) {
+        Optional<DrawnAct> stop = RebootOption.PATCH.isOn(context.lease().settings())
+                ? DrawnDisruption.repeatedBy(
+                        steps.pathOf(context.workId()),
+                        diagrams.of(context.runId()).acts())
+                : Optional.empty();
+        List<Target> waiting = stop.isEmpty() ? List.of() : awaitingReboot(context);
+        return waiting.isEmpty() ? Outcome.done() : command.repeat(context, stop.orElseThrow(), waiting);
+    }
+
+    /** A retry comes here again, also for a node that is rebooting or is back. */
+    private List<Target> awaitingReboot(StepContext context) {
+        return nodes.of(context).stream()
+                .filter(target -> reboots.current(context.runId(), target.node(), context.workId())
+                                .state()
+                        == NodeReboot.State.PLANNED)
+                .toList();
+    }
+}

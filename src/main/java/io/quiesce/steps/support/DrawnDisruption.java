@@ -1,0 +1,50 @@
+package io.quiesce.steps.support;
+
+import io.quiesce.inventory.NodeSelector;
+import io.quiesce.plan.StepKind;
+import io.quiesce.runbooks.rules.model.DrawnAct;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads from a diagram which nodes its steps take out of service. Pure. */
+public final class DrawnDisruption {
+
+    /** The property by which a drawn change names the nodes that it takes out of service. */
+    private static final String DISRUPTS = "disrupts";
+
+    private static final String REPEAT_AFTER_PATCH = "repeatAfterPatch";
+
+    private static final Set<String> REBOOTING = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
+    private static final Set<String> STOPPING = Set.of(SharedSteps.HALT_APPLICATIONS, SharedSteps.SHUT_DOWN_HOSTS);
+
+    private DrawnDisruption() {}
+
+    /** Returns the selector of the nodes that a step takes out of service; empty if it is no disruption. */
+    public static Optional<String> selectorOf(DrawnAct act) {
+        return REBOOTING.contains(act.bean()) || STOPPING.contains(act.bean())
+                ? Optional.of(act.input("nodes"))
+                : act.property(DISRUPTS);
+    }
+
+    /**
+     * Whether a disruption belongs to the end of the whole cluster's work, which has preconditions of its own. That is
+     * so if the run is not about single nodes, and either shuts nodes down or leaves none in service.
+     */
+    public static boolean isWholeShutdown(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
+        boolean reboots = acts.stream().anyMatch(act -> REBOOTING.contains(act.bean()));
+        boolean isDrawn = acts.stream().anyMatch(act -> act.property(DISRUPTS).isPresent());
+        return !scope.lease().settings().containsKey(NodeSelector.NODE)
+                && (!(reboots || isDrawn) || going.containsAll(scope.remainingNodes("all")));
+    }
+
+    /** Returns the change that stops again what a patch has started: the last one so marked before this step. */
+    public static Optional<DrawnAct> repeatedBy(List<String> path, List<DrawnAct> acts) {
+        return acts.stream()
+                .takeWhile(act -> !act.path().equals(path))
+                .filter(act -> act.property(REPEAT_AFTER_PATCH).equals(Optional.of("true")))
+                .filter(act -> act.step().sendsCommand() && SharedSteps.kindOf(act) == StepKind.change)
+                .reduce((earlier, later) -> later);
+    }
+}

@@ -1,0 +1,29 @@
+package io.quiesce.steps;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.support.MayStop;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** A cluster that can spare any node, for tests of what a step does once it may. */
+public final class SpareNodes implements MayStop {
+
+    @Override
+    public Optional<Outcome> ask(StepContext context, String step, Collection<Target> going) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean isKeptInService(StepContext context, Target target) {
+        return false;
+    }
+
+    @Override
+    public List<Finding> preflight(StepContext context, List<Finding> found) {
+        return List.of();
+    }
+}

@@ -1,0 +1,19 @@
+package io.quiesce.steps.applications;
+
+import io.quiesce.command.ScriptedCommandRunner;
+import io.quiesce.steps.SpareNodes;
+import io.quiesce.steps.StepTries;
+import io.quiesce.steps.hosts.ApprovedRun;
+import java.time.Duration;
+
+/** Makes the {@link HaltAgain} that the steps of other packages need. */
+public final class HaltAgainFixture {
+
+    private HaltAgainFixture() {}
+
+    public static HaltAgain of(ApprovedRun run) {
+        ApplicationRounds rounds = new ApplicationRounds(
+                new StepTries("halt", new ScriptedCommandRunner()).changes(Duration.ZERO), run.settings);
+        return new HaltAgain(run.records, rounds, new SpareNodes());
+    }
+}

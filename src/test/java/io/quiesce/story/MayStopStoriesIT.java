@@ -1,0 +1,172 @@
+package io.quiesce.story;
+
+import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.Target;
+import io.quiesce.plan.CheckStatus;
+import io.quiesce.steps.plan.PlanBody;
+import io.quiesce.steps.support.ApplicationCode;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Plain hosts change while a run works. Each disruption asks again whether the others can spare its host. */
+class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
+
+    private static final String REBOOT = "hosts-reboot-host";
+    private static final Map<String, Object> PATCH_DB_1 = Map.of("node", "db-1", "patch", true);
+
+    MayStopStoriesIT() {
+        super(Pair::new);
+    }
+
+    /** Both hosts run ledger. The story says what happens while a host is being patched. */
+    static final class Pair extends ScriptedCluster {
+
+        private volatile Runnable duringPatch = () -> {};
+
+        Pair(Clock clock) {
+            super("hosts", clock, "db-1", "db-2");
+            nodes().forEach(this::startWorkload);
+            on("ledger status", (node, line) -> exits(runs(node) ? 0 : 3, ""));
+            on("ledger stop", (node, line) -> {
+                stopWorkload(node);
+                return changed("halt", node);
+            });
+            on("ledger start", (node, line) -> {
+                startWorkload(node);
+                return changed("start", node);
+            });
+        }
+
+        @Override
+        public synchronized CommandResult run(Target target, Command command) {
+            CommandResult result = super.run(target, command);
+            if (command.kind().isAct() && command.line().contains("install-updates")) {
+                duringPatch.run();
+            }
+            return result;
+        }
+    }
+
+    @Test
+    void aPartnerThatDiesDuringThePatchHoldsTheRebootBackUntilItReturns() {
+        hosts.duringPatch = () -> hosts.cutPower("db-2");
+        StoryRun run = start(REBOOT, PATCH_DB_1).approve();
+
+        StoryRun.Question question = run.failsAt("Task_RebootHosts", "db-1").because(CANNOT_SPARE);
+        assertThat(hosts.changes("reboot")).isEmpty();
+
+        hosts.switchOnByHand("db-2");
+        question.answer("retry");
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1", "reboot db-1", "start db-1");
+    }
+
+    @Test
+    void aSkipPutsTheHostBackIntoServiceWithoutItsReboot() {
+        hosts.duringPatch = () -> hosts.fault("db-2", Fault.UNHEALTHY);
+        StoryRun run = start(REBOOT, PATCH_DB_1).approve();
+
+        run.failsAt("Task_RebootHosts").because(CANNOT_SPARE).answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1", "start db-1");
+    }
+
+    @Test
+    void aHostWhoseHaltWasSkippedIsNotRebootedOnceThePartnerIsWell() {
+        StoryRun run = start(REBOOT, PATCH_DB_1);
+        run.asks("Task_ApprovePlan");
+        hosts.stopWorkload("db-2");
+        StoryRun.Question question =
+                run.approve().failsAt("Task_HaltApplications").because(CANNOT_SPARE);
+
+        hosts.startWorkload("db-2");
+        question.answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aSilentPartnerIsAWarningThatTheApproverCanAccept() {
+        hosts.cutPower("db-2");
+        StoryRun run = start(REBOOT, Map.of("node", "db-1"));
+
+        assertThat(warnings(run)).containsExactlyInAnyOrder("db-2 [SSH]", "hosts [ledger]");
+        run.approve().endsAt("End_HostIsBack");
+    }
+
+    @Test
+    void whatThePatchHasStartedIsHaltedAgainBeforeTheReboot() {
+        hosts.duringPatch = () -> hosts.startWorkload("db-1");
+
+        start(REBOOT, PATCH_DB_1).approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.changes())
+                .containsExactly("halt db-1", "patch db-1", "halt db-1", "reboot db-1", "start db-1");
+    }
+
+    @Test
+    void whatThePatchHasStartedKeepsRunningIfItIsTheLastCopy() {
+        hosts.duringPatch = () -> {
+            hosts.startWorkload("db-1");
+            hosts.stopWorkload("db-2");
+        };
+
+        start(REBOOT, PATCH_DB_1).approve().failsAt("Task_RebootHosts").because(CANNOT_SPARE);
+
+        assertThat(hosts.changes()).containsExactly("halt db-1", "patch db-1");
+    }
+
+    @Test
+    void aSeriesDoesNotGoOnPastAHostThatHasFailedSinceItsTurn() {
+        StoryRun series =
+                start("hosts-rolling-reboot", Map.of("pauseAfterFirst", true)).approve();
+        StoryRun.Question pause = series.asks("Task_ResumeSeries");
+
+        hosts.stopWorkload("db-1");
+        pause.answer("resume");
+
+        assertThat(warnings(child(series, "db-2"))).containsExactlyInAnyOrder("db-1 [ledger]", "hosts [ledger]");
+        assertThat(hosts.changes()).containsExactly("halt db-1", "reboot db-1", "start db-1");
+    }
+
+    @Test
+    void thePlanOfASeriesSaysOnceWhereAnApplicationRunsAndWarnsOfItsOnlyCopy() {
+        hosts.stopWorkload("db-2");
+        StoryRun series = start("hosts-rolling-reboot");
+
+        series.findings().assertHas(ApplicationCode.RUNS, "ledger", "db-1").assertLacks(ApplicationCode.RUNS_NOWHERE);
+        assertThat(warnings(series)).containsExactly("db-1 [ledger]");
+        series.approve().endsAt(DONE);
+    }
+
+    @Test
+    void aWholeShutdownDoesNotAsk() {
+        StoryRun run = start("hosts-shutdown");
+        run.asks("Task_ApprovePlan");
+        hosts.stopWorkload("db-2");
+
+        run.approve().until("both are off", () -> hosts.off().size() == 2);
+
+        assertThat(run.decisions()).containsExactly("operator approve");
+    }
+
+    /** Each reads like "db-2 [ledger]": the subject, and the objects that the approver accepts. */
+    private static List<String> warnings(StoryRun run) {
+        run.asks("Task_ApprovePlan");
+        return PlanBody.checks(
+                        run.column("select body from plan where root_id = ?").get(0))
+                .stream()
+                .flatMap(check -> check.results().stream())
+                .filter(result -> result.status() != CheckStatus.OK)
+                .map(result -> result.subject() + " " + result.objectNames())
+                .toList();
+    }
+}
