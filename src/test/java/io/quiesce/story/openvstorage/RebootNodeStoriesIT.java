@@ -132,6 +132,20 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
                         "vm-start build01");
     }
 
+    /** No probe would see a guest that ran only while the question was open. */
+    @Test
+    void retryFlushesAgainAlthoughNoWriterWasSeen() {
+        hosts.fault("ovs-m3", Fault.REFUSES_REBOOT);
+        StoryRun run = reboot("ovs-m3").approve();
+        StoryRun.Question question = run.failsAt(REBOOT, "ovs-m3");
+
+        hosts.fix("ovs-m3", Fault.REFUSES_REBOOT);
+        question.answer("retry");
+
+        run.endsAt(BACK);
+        assertThat(changesWithoutProbes()).containsExactly("snapshot ovs-m3", "snapshot ovs-m3", "reboot ovs-m3");
+    }
+
     private List<String> openChanges(StoryRun run) {
         return run.column("select name from open_change where root_id = ? and closed_at is null");
     }

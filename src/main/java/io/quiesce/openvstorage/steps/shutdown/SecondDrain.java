@@ -33,9 +33,9 @@ import java.util.TreeSet;
 import org.springframework.stereotype.Component;
 
 /**
- * Stops guests and flushes again just before nodes go: after a patch, which may start guests, and after a writer was
- * seen. A guest that a person has started is stopped only after a <i>Retry</i>. {@link PowerOffGate} still has the last
- * word.
+ * Stops guests and flushes again just before nodes go: after a patch, which may start guests, after a writer was seen,
+ * and after a question. A guest that a person has started is stopped only after a <i>Retry</i>. {@link PowerOffGate}
+ * still has the last word.
  */
 @Component
 public final class SecondDrain {
@@ -80,9 +80,18 @@ public final class SecondDrain {
     Optional<Outcome> advance(StepContext context, String step, ShutdownPlan plan, List<String> going) {
         String runId = context.runId();
         boolean isPatched = reboots.of(List.of(runId)).stream().anyMatch(NodeReboot::patched);
-        SecondFlush state = records.of(runId).secondFlush();
         List<Sample> firstFlush = transcript.samples(runId, SampleFlush.DRAIN);
-        if (firstFlush.isEmpty() || !(state == SecondFlush.DUE || (isPatched && state == SecondFlush.NOT_DUE))) {
+        if (firstFlush.isEmpty()) {
+            return Optional.empty();
+        }
+        // no probe runs while a question is open, so a guest may have started, written and stopped meanwhile
+        if (context.round() == 0
+                && isRetry(runId)
+                && transcript.powerOffRequests(runId).isEmpty()) {
+            records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE));
+        }
+        SecondFlush state = records.of(runId).secondFlush();
+        if (state == SecondFlush.DONE_AFTER_PATCH || (state == SecondFlush.NOT_DUE && !isPatched)) {
             return Optional.empty();
         }
         PowerOffPreconditions debts = gate.preconditions(runId, plan);
@@ -90,6 +99,13 @@ public final class SecondDrain {
         excused.addAll(transcript.powerOffRequests(runId).keySet());
         excused.addAll(consents.of(runId, firstFlush).covered());
         return new Round(context, step, plan, going, excused).play(isPatched);
+    }
+
+    private boolean isRetry(String runId) {
+        return decisions
+                .latestAbout(runId, STEPS)
+                .filter(decision -> decision.is(Decision.RETRY))
+                .isPresent();
     }
 
     private final class Round {
@@ -122,19 +138,12 @@ public final class SecondDrain {
             if (hasWriters) {
                 records.change(context.runId(), record -> record.withMachines(running.asPlanned())
                         .withSecondFlush(SecondFlush.DUE));
-                return running.notRead().isEmpty() && (isPatched || isRetry())
+                return running.notRead().isEmpty() && (isPatched || isRetry(context.runId()))
                         ? Optional.of(stop(running))
                         : Optional.empty();
             }
             guests.noteStopped(context, plan, running);
             return otherWriters().or(() -> flush(isPatched));
-        }
-
-        private boolean isRetry() {
-            return decisions
-                    .latestAbout(context.runId(), STEPS)
-                    .filter(decision -> decision.is(Decision.RETRY))
-                    .isPresent();
         }
 
         private Outcome stop(RunningGuests running) {
