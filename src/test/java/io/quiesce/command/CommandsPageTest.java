@@ -41,6 +41,8 @@ class CommandsPageTest {
             "CheckRunner",
             "CommandOrder",
             "CommandTurns",
+            "HostState",
+            "MayStopScript",
             "SampleCommand",
             "Applications",
             "TranscribingRunner",

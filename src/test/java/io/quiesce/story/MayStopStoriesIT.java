@@ -7,8 +7,10 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.Target;
 import io.quiesce.plan.CheckStatus;
+import io.quiesce.runbooks.folder.Xml;
 import io.quiesce.steps.plan.PlanBody;
 import io.quiesce.steps.support.ApplicationCode;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +147,36 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
         series.findings().assertHas(ApplicationCode.RUNS, "ledger", "db-1").assertLacks(ApplicationCode.RUNS_NOWHERE);
         assertThat(warnings(series)).containsExactly("db-1 [ledger]");
         series.approve().endsAt(DONE);
+    }
+
+    @Test
+    void aDrawnChangeAsksBeforeItDisrupts() throws IOException {
+        StoryRun run = start(withDrawnStop(), PATCH_DB_1);
+        run.asks("Task_ApprovePlan");
+        hosts.cutPower("db-2");
+
+        run.approve().failsAt("Task_ActByCommand", "db-1").because(CANNOT_SPARE);
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aDrawnStopIsRepeatedAfterThePatch() throws IOException {
+        start(withDrawnStop(), PATCH_DB_1).approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.changes())
+                .containsExactly("depool db-1", "halt db-1", "patch db-1", "depool db-1", "reboot db-1", "start db-1");
+    }
+
+    private String withDrawnStop() throws IOException {
+        hosts.on("depool", (node, line) -> hosts.changed("depool", node));
+        String command = Xml.in("command", "depool");
+        String properties = "<camunda:properties><camunda:property name='disrupts' value='node'/>"
+                + "<camunda:property name='repeatAfterPatch' value='true'/></camunda:properties>";
+        return new EditedRunbook(REBOOT)
+                .call("Start_Approved", "Depool", "run-command", "nodes", "node", "command", "depool")
+                .replace(command, command + properties)
+                .deploy(engine());
     }
 
     @Test

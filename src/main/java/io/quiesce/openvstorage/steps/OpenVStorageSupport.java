@@ -3,16 +3,19 @@ package io.quiesce.openvstorage.steps;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
+import io.quiesce.openvstorage.shutdown.ServerCode;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
 import io.quiesce.openvstorage.steps.health.CheckEnvironment;
 import io.quiesce.openvstorage.steps.shutdown.LiveObstacles;
 import io.quiesce.openvstorage.steps.shutdown.OutstandingOfShutdown;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate;
 import io.quiesce.openvstorage.steps.shutdown.RebootGate;
+import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
@@ -101,6 +104,13 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public List<Finding> obstacles(StepContext context, Collection<Target> going) {
         return obstacles.getObject().of(context, going);
+    }
+
+    @Override
+    public FailureReason reasonFor(List<Finding> found) {
+        return found.stream().anyMatch(finding -> ServerCode.QUORUM_AT_RISK.id().equals(finding.code()))
+                ? OpenVStorageFailureReason.QUORUM_AT_RISK
+                : OpenVStorageFailureReason.NODE_NEEDED;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Plans;
@@ -62,17 +63,21 @@ final class LiveMayStop implements MayStop {
             return Optional.empty();
         }
         if (going.stream().anyMatch(target -> isKeptInService(context, target))) {
-            return Optional.of(refusal(context, step, nodes, "This was skipped at an earlier step. Skip it here too."));
+            return Optional.of(refusal(
+                    context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too."));
         }
         List<Finding> obstacles = obstacles(context, going, nodes);
         if (obstacles.isEmpty()) {
             return Optional.empty();
         }
+        FailureReason reason = javaStack(RunScope.of(context))
+                .map(stack -> stack.reasonFor(obstacles))
+                .orElse(CANNOT_SPARE);
         // each pause is half as long as the wait so far, since a stack may ask all its nodes
         return Optional.of(
                 context.waited().compareTo(PATIENCE) < 0
                         ? Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE))
-                        : refusal(context, step, nodes, Finding.sentences(obstacles, MAX_NAMED)));
+                        : refusal(context, reason, step, nodes, Finding.sentences(obstacles, MAX_NAMED)));
     }
 
     @Override
@@ -124,13 +129,12 @@ final class LiveMayStop implements MayStop {
                 .findFirst();
     }
 
-    private Outcome refusal(StepContext context, String step, List<String> nodes, String why) {
+    private Outcome refusal(StepContext context, FailureReason reason, String step, List<String> nodes, String why) {
         refused.keep(context, nodes);
         String names = Naming.firstFew(nodes, MAX_NAMED);
-        return Outcome.failed(
-                Failure.of(CANNOT_SPARE, step, "The cluster cannot spare %s now. %s".formatted(names, why))
-                        .onNodes(nodes)
-                        .skippedBy("The run goes on without taking %s down, and puts back what it has stopped."
-                                .formatted(names)));
+        return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))
+                .onNodes(nodes)
+                .skippedBy(
+                        "The run goes on without taking %s down, and puts back what it has stopped.".formatted(names)));
     }
 }

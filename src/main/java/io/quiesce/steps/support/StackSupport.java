@@ -3,6 +3,7 @@ package io.quiesce.steps.support;
 import io.quiesce.command.NodePresence;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
+import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
@@ -41,6 +42,11 @@ public interface StackSupport {
      */
     default List<Finding> obstacles(StepContext context, Collection<Target> going) {
         return List.of();
+    }
+
+    /** The reason with which a step fails on these obstacles. Users' diagrams may compare its code. */
+    default FailureReason reasonFor(List<Finding> obstacles) {
+        return StepFailureReason.CANNOT_SPARE;
     }
 
     /**

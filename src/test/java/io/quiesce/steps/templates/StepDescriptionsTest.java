@@ -146,6 +146,10 @@ class StepDescriptionsTest {
     @MethodSource("steps")
     void readsWhatItSays(String bean) {
         Set<String> read = SOURCES.reads(reached(bean));
+        if (bean.equals("stopAgain")) {
+            // it sends an earlier step's change, with that step's inputs
+            read.retainAll(Set.of("nodes"));
+        }
         if (read.remove(StepSources.ALL)) {
             assertThat(bean).isEqualTo("takeLease");
             read.addAll(startSettings());

@@ -3,8 +3,9 @@ package io.quiesce.story.openvstorage;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_NOT_BEGUN;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.FLUSH_UNFINISHED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.GUESTS_MAY_RUN;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NO_FLUSH_PLANNED;
-import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.QUORUM_AT_RISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.shutdown.RebootCode;
@@ -212,10 +213,10 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         StoryRun.Question question = run.failsAt(REBOOT, "ovs-m1").because(GUESTS_MAY_RUN);
         hosts.stopWorkload("db01");
         question.answer("retry");
-        question = run.failsAt(REBOOT, "ovs-m1").because(CANNOT_SPARE);
+        question = run.failsAt(REBOOT, "ovs-m1").because(QUORUM_AT_RISK);
         hosts.fix("ovs-m2", Fault.ARAKOON_DOWN);
         question.answer("retry");
-        question = run.failsAt(REBOOT, "ovs-m1").because(CANNOT_SPARE);
+        question = run.failsAt(REBOOT, "ovs-m1").because(NODE_NEEDED);
         hosts.fix("ovs-e2", Fault.LOG_CATCHES_UP);
         question.answer("skip");
 
@@ -238,7 +239,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         run.asks("Task_ApprovePlan");
         hosts.startWorkload("build01");
         StoryRun.Question question =
-                run.approve().failsAt("Task_AskVirtualMachinesToStop", "ovs-e1").because(CANNOT_SPARE);
+                run.approve().failsAt("Task_AskVirtualMachinesToStop", "ovs-e1").because(NODE_NEEDED);
         assertThat(hosts.changes()).isEmpty();
 
         hosts.stopWorkload("build01");
@@ -247,7 +248,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         run.asks("Task_DecideLongFlush");
         hosts.startWorkload("build01");
         hosts.fix("ovs-e1", Fault.FROZEN_FLUSH);
-        question = run.failsAt(REBOOT, "ovs-e1").because(CANNOT_SPARE);
+        question = run.failsAt(REBOOT, "ovs-e1").because(NODE_NEEDED);
         assertThat(hosts.changes("reboot")).isEmpty();
 
         hosts.stopWorkload("build01");
@@ -266,7 +267,7 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
         hosts.setMetadataMaster("ovs-m2", "ovs-e2");
         hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
 
-        StoryRun.Question question = run.failsAt(REBOOT, "ovs-e2").because(CANNOT_SPARE);
+        StoryRun.Question question = run.failsAt(REBOOT, "ovs-e2").because(NODE_NEEDED);
         hosts.setMetadataMaster("ovs-m2", "ovs-m2");
         question.answer("retry");
 

@@ -1,6 +1,6 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.openvstorage.shutdown.RebootCode;
@@ -82,7 +82,7 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
         hosts.cutPower("ovs-e1");
         hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
 
-        second.failsAt("Task_RebootHosts", "ovs-e2").because(CANNOT_SPARE);
+        second.failsAt("Task_RebootHosts", "ovs-e2").because(NODE_NEEDED);
         assertThat(hosts.changes("reboot")).containsExactly("ovs-e1");
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.story.openvstorage;
 
-import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
+import static io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason.NODE_NEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.story.Fault;
@@ -56,7 +56,7 @@ class StopServerStoriesIT extends Story<ScriptedOpenVStorage> {
 
         run.approve()
                 .failsAt("Task_PowerOffNodes", "ovs-e2")
-                .because(CANNOT_SPARE)
+                .because(NODE_NEEDED)
                 .answer("skip");
         run.endsAt(KEPT_ONLINE);
         assertThat(hosts.off()).isEmpty();
