@@ -22,8 +22,8 @@ quiesce:
         - { name: web-2, address: 10.0.0.2, facts: { rack: b }, reboot: { timeout: 25m } }
       # Optional. Operators choose whether a reboot patches first, and whether it asks if it is needed.
       reboot:
-        patch: apt-get update && DEBIAN_FRONTEND=noninteractive apt-get -y -o Dpkg::Options::=--force-confold dist-upgrade
-        needed: test -e /var/run/reboot-required        # exits with 0 if so, and with 1 if not
+        patch: auto                                     # apt, dnf or zypper; or a command line of your own
+        needed: auto                                    # or a line that exits with 0 if so, and with 1 if not
         health: /usr/lib/nagios/plugins/check_http -H localhost
       # Stopped in this order before the hosts go off, and started in reverse order.
       applications:

@@ -38,7 +38,7 @@ DANGEROUS = (
     "kexec killall killall5 pkill skill snice swapon swapoff mkfs fsck fdisk sfdisk parted wipefs blkdiscard losetup dmsetup lvm vgchange lvchange "
     "modprobe rmmod insmod sysctl iptables ip6tables nft ip ifconfig ifup ifdown route tc hwclock timedatectl hostnamectl loginctl journalctl "
     "useradd userdel usermod groupadd groupdel passwd chpasswd su chroot pivot_root unshare nsenter runuser start-stop-daemon invoke-rc.d update-rc.d "
-    "dpkg apt apt-get yum rpm docker podman ipmitool etherwake sshd crontab at ldconfig sync"
+    "dpkg apt apt-get dnf yum zypper rpm docker podman ipmitool etherwake sshd crontab at ldconfig sync"
 ).split()
 REFUSING = "refused-on-a-pretended-node"
 STAMP = ".seeded"

@@ -13,7 +13,7 @@ from seed_files import fresh_root, write
 
 KERNEL = ("4.18.0-372.9.1.el8.x86_64", "#1 SMP Fri Apr 15 22:12:19 EDT 2022")
 PRETENDED = (
-    "df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo systemctl journalctl yum needs-restarting"
+    "df findmnt mountpoint ps pgrep pidof kill fuser lsof ss netstat service shutdown sudo systemctl journalctl rpm yum needs-restarting"
     " vxclustadm vxdctl vxdg vxprint vxtask vxstat vxvol vxfenadm gabconfig fsclustadm mount umount vxumount exportfs losetup"
 ).split()
 OF_VCS = "hastatus hagrp hares hasys haclus hastop hastart cfscluster cfsmntadm cfsdgadm cfsmount cfsumount".split()

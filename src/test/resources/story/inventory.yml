@@ -42,6 +42,7 @@ quiesce:
           address: 127.0.0.1
           port: 10105
           facts: { rack: c }
+          reboot: { patch: auto }
           roles: [mon, osd]
           power: { redfish: { url: "https://127.0.0.1:10205", user: admin, password-file: no-password } }
         - name: ce-4

@@ -18,11 +18,27 @@ def main(program, arguments):
     words = [argument for argument in arguments if not argument.startswith("-") and "::" not in argument]
     if words not in (["update"], ["upgrade"], ["dist-upgrade"]):
         return fail("E: the lab knows only update, upgrade and dist-upgrade\n", 100)
+    if "-s" in arguments:
+        return simulate()
     if node_state.fault("patch-fails") is not None:
         return fail("E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 4199999 (unattended-upgr)\n", 100)
     print("Reading package lists...")
     if words != ["update"]:
         upgrade()
+    return 0
+
+
+def newer_release() -> str:
+    with open(RELEASE, encoding="utf-8") as file:
+        return re.sub(r"-(\d+)-", lambda number: "-%d-" % (int(number.group(1)) + 1), file.read().strip(), count=1)
+
+
+def simulate() -> int:
+    """A simulation takes no lock."""
+    print("Reading package lists...")
+    if not os.path.exists(NEXT_RELEASE):
+        for verb in ("Inst", "Conf"):
+            print("%s linux-image-%s (6.1.123-1 Debian-Security:12/stable-security [amd64])" % (verb, newer_release()))
     return 0
 
 
@@ -34,8 +50,7 @@ def upgrade():
         return
     print("1 upgraded, 1 newly installed, 0 to remove and 0 not upgraded.", flush=True)
     time.sleep(node_state.imposed(UPGRADE_SECONDS))
-    with open(RELEASE, encoding="utf-8") as file:
-        release = re.sub(r"-(\d+)-", lambda number: "-%d-" % (int(number.group(1)) + 1), file.read().strip(), count=1)
+    release = newer_release()
     node_state.write_text(NEXT_RELEASE, release + "\n")
     node_state.write_text(node_state.ROOT + "/var/run/reboot-required", "*** System restart required ***\n")
     node_state.effect("kernel installed", release)

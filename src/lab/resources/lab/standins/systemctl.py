@@ -238,6 +238,7 @@ def main(program, arguments):
         "status": lambda: status(units),
         "show": lambda: show(units, options.properties, options.has("--value")),
         "list-unit-files": lambda: list_unit_files(options.legend),
+        "list-jobs": list_jobs,
         "list-units": lambda: list_units(options, [bare(unit) for unit in units] if named else None),
     }
     return queries[action]() if action in queries else fail("systemctl: %s: refused on a pretended node\n" % action)
@@ -262,8 +263,17 @@ def is_system_running():
         state = "stopping"
     elif node_state.has_plain_hosts() and any("startsAt" in entry for entry in services.declared().values()):
         state = "starting"
+    elif any(entry["state"] == services.FAILED for entry in services.declared().values()):
+        state = "degraded"
     print(state)
     return 0 if state == "running" else 1
+
+
+def list_jobs() -> int:
+    for number, (name, entry) in enumerate(services.declared().items(), 100):
+        if "startsAt" in entry:
+            print("%d %s start running" % (number, full(name)))
+    return 0
 
 
 def is_failed(units):

@@ -4,24 +4,16 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
-import io.quiesce.command.CommandRunner;
-import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
-import io.quiesce.command.Target;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 
-/** The commands that patch and reboot a node. The inventory's lines run in the locale of the host. */
+/** The command that reboots a node. */
 @Sends(value = "shutdown -r now", source = "systemd 252, shutdown(8); Upstart 1.12, shutdown(8)")
 @Sends(value = "systemctl reboot", source = "systemd 252, systemctl(1)", seen = "252")
 public final class Reboot {
 
     /** A node that goes down may leave the connection hanging, so the answer is not awaited for long. */
     private static final Duration REQUEST_POLL = Duration.ofSeconds(1);
-
-    private static final Duration PATCH_POLL = Duration.ofSeconds(30);
-    private static final Duration NEEDED_DEADLINE = Duration.ofMinutes(2);
 
     private static final int OTHER_BOOT = 77;
     /** Exit codes above this are signals, with which the shutdown ends its own command. */
@@ -59,22 +51,5 @@ public final class Reboot {
                 && exited.code() != OTHER_BOOT
                 && !BlockerProbe.hasStopped(exited)
                 && exited.code() <= KILLED;
-    }
-
-    public static Command patch(String line, Duration timeout) {
-        return Command.act("patch", line, Collections.min(List.of(timeout, PATCH_POLL)))
-                .inHostLocale();
-    }
-
-    /** Runs the line that says whether a node needs a reboot. Only the exit codes 0 and 1 are an answer. */
-    public static Reading<Boolean> isNeeded(Target target, String line, CommandRunner runner) {
-        return Reading.of(
-                runner.run(
-                        target,
-                        Command.read("reboot-needed", line, NEEDED_DEADLINE).inHostLocale()),
-                exited -> exited.code() == 0 || exited.code() == 1
-                        ? new Reading.Read<>(exited.ok())
-                        : new Reading.NotRead<>(
-                                "expected exit code 0 or 1, got " + Reading.endingText(exited), exited));
     }
 }

@@ -24,4 +24,7 @@ public record RebootSettings(
 
     /** As the command of a check, this word stands for the {@link #health} line of each node. */
     public static final String HEALTH_CHECK = "inventory:health";
+
+    /** As the {@link #patch} or {@link #needed} line, this word leaves the commands to Quiesce. */
+    public static final String AUTO = "auto";
 }

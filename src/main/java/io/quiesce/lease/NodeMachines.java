@@ -64,6 +64,14 @@ public final class NodeMachines {
                 .update());
     }
 
+    /** Gives an approved machine the host name that a person has accepted for it. */
+    public void rename(String runId, NodeMachine machine) {
+        transcript.write(() -> jdbc.sql(
+                        "update machine set own_name = ?, seen_name = null where root_id = ? and node = ? and machine_id = ?")
+                .params(machine.name(), runId, machine.node(), machine.id())
+                .update());
+    }
+
     /** Returns the machines approved in this run, by node. */
     public Map<String, NodeMachine> of(String runId) {
         return byNode("select * from machine where root_id = ? and approved_at is not null", runId);

@@ -24,6 +24,28 @@ public final class NodeReboots {
         this.transcript = transcript;
     }
 
+    /** What the pre-flight checks saw on a node, for comparing later. Each is the name of a column. */
+    public enum Baseline {
+        FAILED_UNITS,
+        STACK_PACKAGES
+    }
+
+    /** Stores the first sighting only. The node's reboot must be stored already. */
+    public void keepBaseline(String runId, String node, Baseline kind, List<String> lines) {
+        String sql = "update node_reboot set %s = ? where root_id = ? and node = ? and %<s is null".formatted(kind);
+        transcript.write(() ->
+                jdbc.sql(sql).params(String.join("\n", lines), runId, node).update());
+    }
+
+    /** Returns empty if none was stored, as in a run of an earlier release. */
+    public Optional<List<String>> baseline(String runId, String node, Baseline kind) {
+        return jdbc.sql("select %s from node_reboot where root_id = ? and node = ? and %<s is not null".formatted(kind))
+                .params(runId, node)
+                .query(String.class)
+                .optional()
+                .map(text -> text.lines().toList());
+    }
+
     /** Returns the reboots of these runs, by node name. A plan-only run has them as planned. */
     public List<NodeReboot> of(Collection<String> runIds) {
         return runIds.isEmpty()

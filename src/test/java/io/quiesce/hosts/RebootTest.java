@@ -6,7 +6,8 @@ import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.command.ScriptedCommandRunner;
 import io.quiesce.command.Target;
-import java.util.Optional;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +34,10 @@ class RebootTest {
     void aBootIsFinishedOnlyIfItsInitSystemSaysSo(String init, boolean isFinished) {
         runner.when(".*").prints("n1\n4711\nb1\n6.1.0-27\n" + init + "\nend of boot\n");
 
-        assertThat(Boot.read(NODE, runner).orElseThrow())
-                .isEqualTo(new Boot("n1", "4711", "b1", "6.1.0-27", isFinished));
+        Boot boot = Boot.read(NODE, runner).orElseThrow();
+
+        assertThat(boot).isEqualTo(new Boot("n1", "4711", "b1", "6.1.0-27", init, List.of(), List.of(), Set.of()));
+        assertThat(boot.isFinished()).isEqualTo(isFinished);
     }
 
     @Test
@@ -42,14 +45,6 @@ class RebootTest {
         runner.when(".*").exits(143, "n1\n4711\nb", "");
 
         assertThat(Boot.read(NODE, runner).asOptional()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, true", "1, false", "2,", "127,"})
-    void onlyTheExitCodeOneMeansThatNoRebootIsNeeded(int code, Boolean needed) {
-        runner.when("needs-reboot").exits(code, "", "");
-
-        assertThat(Reboot.isNeeded(NODE, "needs-reboot", runner).asOptional()).isEqualTo(Optional.ofNullable(needed));
     }
 
     @ParameterizedTest

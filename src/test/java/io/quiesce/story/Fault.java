@@ -27,7 +27,17 @@ public enum Fault {
     BOOT_UNFINISHED,
     /** After a reboot the node has another machine id. */
     REINSTALLED_AT_REBOOT,
+    /** After a reboot the node has another host name. */
+    RENAMED_AT_REBOOT,
+    /** The unit data.mount has failed. */
+    FAILED_UNIT,
+    /** The node boots its old kernel, although it has a newer one. */
+    BOOTS_OLD_KERNEL,
+    /** Commands do not run as root. */
+    NOT_ROOT,
     PATCH_FAILS,
+    /** The repository has a newer version of a package of the stack. */
+    PATCH_UPGRADES_STACK,
     /** Somebody else's upgrade holds the lock of dpkg. */
     FOREIGN_UPGRADE,
     /** The node gets {@link #FOREIGN_UPGRADE} just as the command to reboot or to shut down arrives. */

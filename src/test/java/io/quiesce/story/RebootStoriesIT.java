@@ -8,13 +8,16 @@ import static io.quiesce.steps.support.StepFailureReason.NODE_NOT_UP;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
 import static io.quiesce.steps.support.StepFailureReason.OTHER_MACHINE;
 import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
+import static io.quiesce.steps.support.StepFailureReason.STILL_NEEDS_REBOOT;
 import static io.quiesce.steps.support.StepFailureReason.UNEXPECTED_EXIT_CODE;
+import static io.quiesce.steps.support.StepFailureReason.UNITS_FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.hosts.HostCode;
+import io.quiesce.steps.hosts.PatchCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -62,7 +65,7 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
         assertThat(record.bootAfter()).isNotEqualTo(record.bootBefore());
         assertThat(run.decisions()).containsExactly("operator approve");
         assertThat(run.column("select distinct node from command where root_id = ? and kind = 'act'"))
-                .containsExactlyInAnyOrder("db-1", "db-2");
+                .containsExactly("db-1");
     }
 
     @Test
@@ -89,7 +92,9 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
     @Test
     void aHostThatNeedsNoRebootGetsNoneAndAnUnknownAnswerIsNoNo() {
         hosts.fault("db-1", Fault.NEEDED_UNKNOWN);
-        StoryRun run = reboot("onlyIfNeeded").approve();
+        StoryRun run = reboot("onlyIfNeeded");
+        run.findings().assertHas(PatchCode.NEED_UNKNOWN, ShownFindings.ANY);
+        run.approve();
 
         StoryRun.Question failure = run.failsAt(REBOOT, "db-1").because(NO_ANSWER);
         hosts.fix("db-1", Fault.NEEDED_UNKNOWN);
@@ -299,5 +304,43 @@ class RebootStoriesIT extends Story<ScriptedHosts> {
         assertThat(tryToStart(RUNBOOK, Map.of("node", "db-1", "patch", "apt upgrade"))
                         .message())
                 .contains("'patch' is 'apt upgrade', expected true or false");
+    }
+
+    @Test
+    void aUnitThatHasNewlyFailedIsNamedAndRetryChecksAgain() {
+        StoryRun run = reboot().approve();
+        run.until("the reboot", () -> !hosts.changes("reboot").isEmpty());
+        hosts.fault("db-1", Fault.FAILED_UNIT);
+
+        run.failsAt(REBOOT).because(UNITS_FAILED).answer("retry");
+        StoryRun.Question again = run.failsAt(REBOOT).because(UNITS_FAILED);
+        assertThat(again.shows("failure").path("text").asText()).contains("data.mount");
+        assertThat(hosts.changes("start")).isEmpty();
+        hosts.fix("db-1", Fault.FAILED_UNIT);
+        again.answer("retry");
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes("reboot")).containsExactly("db-1");
+    }
+
+    @Test
+    void aHostThatStillNeedsARebootIsAskedAboutButNotAUnitThatHadFailedBefore() {
+        hosts.fault("db-1", Fault.FAILED_UNIT);
+        hosts.fault("db-1", Fault.BOOTS_OLD_KERNEL);
+        StoryRun run = reboot("patch").approve();
+
+        run.failsAt(REBOOT).because(STILL_NEEDS_REBOOT).answer("skip");
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes()).containsExactly("halt ledger", "patch db-1", "reboot db-1", "start ledger");
+    }
+
+    @Test
+    void aHostThatCannotRebootBlocksThePlan() {
+        hosts.fault("db-1", Fault.NOT_ROOT);
+        StoryRun run = reboot();
+
+        run.findings().assertHas(PatchCode.MAY_NOT_REBOOT);
+        run.asks("Task_ApprovePlan").refuses("operator", "approve");
     }
 }

@@ -59,7 +59,7 @@ public class ScriptedCluster implements CommandRunner {
         this.nodes = List.of(nodes);
         this.clock = clock;
         on("true", (node, line) -> prints(""));
-        on("uname -n\n.*", (node, line) -> prints(node, machineId(node), bootId(node)));
+        on("uname -n\n.*", (node, line) -> prints(hostName(node), machineId(node), bootId(node)));
         on(".*product_uuid.*", (node, line) -> prints(machineId(node), uuid(node)));
         on(".*section boot .*", (node, line) -> prints(identity(node)));
         on(
@@ -70,7 +70,16 @@ public class ScriptedCluster implements CommandRunner {
         on(".*'end of blockers'\n", (node, line) -> prints(blockers(node, line) + "end of blockers"));
         on(".*'end of boot'\n", (node, line) -> describeBoot(node));
         on(".*\nshutdown -r now\n", (node, line) -> guard(node, line).orElseGet(() -> reboot(node, line)));
-        on("install-updates", (node, line) -> patch(node));
+        on("install-updates|.*# of the patch\n", (node, line) -> patch(node));
+        on(
+                ".*; would_change\n",
+                (node, line) -> has(node, Fault.PATCH_UPGRADES_STACK) ? prints("apt", "ceph-base") : prints("apt"));
+        on(
+                ".*# with versions\n",
+                (node, line) -> prints(
+                        patched.contains(node) && has(node, Fault.PATCH_UPGRADES_STACK)
+                                ? "ceph-base 2"
+                                : "ceph-base 1"));
         on(
                 "needs-reboot",
                 (node, line) -> exits(has(node, Fault.NEEDED_UNKNOWN) ? 127 : needsReboot(node) ? 0 : 1, ""));
@@ -335,7 +344,7 @@ public class ScriptedCluster implements CommandRunner {
             halfDown.add(node);
         } else {
             boots.merge(node, 1, Integer::sum);
-            if (patched.contains(node)) {
+            if (patched.contains(node) && !has(node, Fault.BOOTS_OLD_KERNEL)) {
                 onNewKernel.add(node);
             }
             booted(node);
@@ -391,12 +400,18 @@ public class ScriptedCluster implements CommandRunner {
     private Exited describeBoot(String node) {
         boolean hasRebooted = boots.containsKey(node);
         return prints(
-                node,
+                hostName(node),
                 machineId(hasRebooted && has(node, Fault.REINSTALLED_AT_REBOOT) ? "another" : node),
                 bootId(node),
                 onNewKernel.contains(node) ? "6.1.0-28" : "6.1.0-27",
                 hasRebooted && has(node, Fault.BOOT_UNFINISHED) ? "starting" : "running",
+                has(node, Fault.FAILED_UNIT) ? "failed data.mount" : "",
+                has(node, Fault.NOT_ROOT) ? "lacks PRIVILEGE" : "",
                 "end of boot");
+    }
+
+    private String hostName(String node) {
+        return boots.containsKey(node) && has(node, Fault.RENAMED_AT_REBOOT) ? "dhcp-17" : node;
     }
 
     private Exited patch(String node) {
@@ -413,7 +428,7 @@ public class ScriptedCluster implements CommandRunner {
 
     private Framed identity(String node) {
         return new Framed()
-                .part("name", node)
+                .part("name", hostName(node))
                 .part("id", machineId(node))
                 .part("os-id", machineId(node))
                 .part("boot", bootId(node))

@@ -6,6 +6,7 @@ import static io.quiesce.series.TurnState.SKIPPED;
 import static io.quiesce.series.TurnState.WAITING;
 import static io.quiesce.steps.series.SeriesFailureReason.CHILD_NOT_DONE;
 import static io.quiesce.steps.series.SeriesFailureReason.CHILD_NOT_STARTED;
+import static io.quiesce.steps.support.StepFailureReason.RENAMED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -325,6 +326,17 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
                         "olga pause",
                         "operator stop");
         assertThat(control.skip(run.id(), "db-2", "olga", "over")).isPresent();
+    }
+
+    @Test
+    void aSeriesGoesOnOnceAPersonHasAcceptedTheNewNameOfAHost() {
+        hosts.fault("db-1", Fault.RENAMED_AT_REBOOT);
+        StoryRun run = start(RUNBOOK).approve();
+
+        child(run, "db-1").failsAt("Task_RebootHosts").because(RENAMED).answer("skip");
+
+        run.endsAt("End_NodesAreRebooted");
+        assertThat(hosts.changes()).containsExactly("halt ledger", "reboot db-1", "start ledger", "reboot db-2");
     }
 
     @Test

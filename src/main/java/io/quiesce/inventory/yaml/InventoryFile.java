@@ -65,7 +65,7 @@ public final class InventoryFile {
         return inventory.orElseThrow();
     }
 
-    private static Optional<Node> tree(String text, List<FaultInInventory> faults) {
+    static Optional<Node> tree(String text, List<FaultInInventory> faults) {
         try {
             Optional<Node> tree = YamlTree.parse(text, faults).filter(root -> !Tag.NULL.equals(root.getTag()));
             if (tree.isEmpty() && faults.isEmpty()) {

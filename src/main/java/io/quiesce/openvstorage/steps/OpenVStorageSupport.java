@@ -147,4 +147,10 @@ public final class OpenVStorageSupport implements StackSupport {
     public List<String> machinesOff(StepContext context, Map<String, NodePresence> nodes) {
         return owed.getObject().machinesOff(context, nodes);
     }
+
+    /** Source: the package lists of the framework's updater, which upgrades all nodes together. */
+    @Override
+    public List<String> packages() {
+        return List.of("openvstorage*", "volumedriver-*", "alba", "alba-ee", "arakoon", "iscsi-manager");
+    }
 }

@@ -25,7 +25,7 @@ public record LeftOut(String instance, String activity, Treatment way, String wh
 
         /** Classifies a decision; empty if it leaves nothing out. */
         static Optional<Treatment> of(Decision decision) {
-            if (decision.is(Decision.SKIP) || decision.isConfirmed(Decision.PROCEED)) {
+            if (decision.skipsWork() || decision.isConfirmed(Decision.PROCEED)) {
                 return Optional.of(leftOut);
             }
             if (decision.confirmedBy().isPresent()) {
@@ -33,7 +33,9 @@ public record LeftOut(String instance, String activity, Treatment way, String wh
             }
             boolean isAboutProblems = decision.question() == Question.RESOLVE_SERVICES
                     || decision.question() == Question.REVIEW_DIFFERENCES;
-            return isAboutProblems && decision.is("accept") ? Optional.of(accepted) : Optional.empty();
+            return (isAboutProblems && decision.is("accept")) || decision.is(Decision.SKIP)
+                    ? Optional.of(accepted)
+                    : Optional.empty();
         }
     }
 }

@@ -5,9 +5,12 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.Boot;
 import io.quiesce.hosts.IdentityCode;
+import io.quiesce.hosts.RebootNeed;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
+import io.quiesce.lease.NodeReboots.Baseline;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingCode;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.support.CommandPace;
 import io.quiesce.steps.support.RebootOption;
@@ -17,10 +20,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** The pre-flight check of the nodes that a diagram patches and reboots. Stores the kernel of each. */
@@ -31,9 +35,11 @@ final class PlannedReboots {
     private static final int CANDIDATES = 2;
 
     private final NodeReboots reboots;
+    private final PlannedPatches patches;
 
-    PlannedReboots(NodeReboots reboots) {
+    PlannedReboots(NodeReboots reboots, PlannedPatches patches) {
         this.reboots = reboots;
+        this.patches = patches;
     }
 
     /** Returns the nodes on which the diagram runs a step. */
@@ -76,24 +82,46 @@ final class PlannedReboots {
                                 Finding.blocks(node, HostCode.NO_REBOOT_COMMAND, option.key(), option.variable())));
             }
         }
-        List<Target> targets = scope.targets(nodesOf(SharedSteps.REBOOT_HOSTS, acts, scope).stream()
-                .filter(answering::contains)
-                .toList());
+        Function<String, List<Target>> targetsOf = step -> scope.targets(
+                nodesOf(step, acts, scope).stream().filter(answering::contains).toList());
+        List<Target> targets = targetsOf.apply(SharedSteps.REBOOT_HOSTS);
         if (!targets.isEmpty()) {
             context.fanOut()
                     .over(targets, target -> Boot.read(target, context.runner()))
-                    .forEach((target, boot) ->
-                            keep(context.runId(), target.node(), boot).ifPresent(findings::add));
+                    .forEach((target, boot) -> findings.addAll(keep(context.runId(), target.node(), boot)));
+            context.fanOut()
+                    .over(targets, target -> aboutNeed(context, scope, target))
+                    .values()
+                    .forEach(findings::addAll);
+        }
+        if (RebootOption.PATCH.isOn(scope.lease().settings())) {
+            findings.addAll(patches.findings(context, targetsOf.apply(SharedSteps.PATCH_HOSTS)));
         }
         return findings;
     }
 
-    private Optional<Finding> keep(String runId, String node, Reading<Boot> reading) {
+    private static List<Finding> aboutNeed(StepContext context, RunScope scope, Target target) {
+        return scope.cluster()
+                .rebootOf(target.node())
+                .needed()
+                .filter(line -> RebootOption.ONLY_IF_NEEDED.isOn(scope.lease().settings()))
+                .map(line -> PatchCode.aboutNeed(target.node(), line, RebootNeed.ask(target, line, context.runner())))
+                .orElse(List.of());
+    }
+
+    private List<Finding> keep(String runId, String node, Reading<Boot> reading) {
         if (reading instanceof Reading.NotRead<Boot> silent) {
-            return Optional.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
+            return List.of(Finding.blocks(node, HostCode.of(silent), silent.why()));
         }
         Boot boot = reading.orElseThrow();
         reboots.keepFirst(NodeReboot.planned(runId, node, boot.kernel(), boot.id()));
-        return boot.id().isEmpty() ? Optional.of(Finding.blocks(node, IdentityCode.NO_BOOT_ID)) : Optional.empty();
+        reboots.keepBaseline(runId, node, Baseline.FAILED_UNITS, boot.failedUnits());
+        Stream<FindingCode> lacks = boot.lacks().stream().map(lack -> switch (lack) {
+            case PROGRAM -> PatchCode.NO_REBOOT_PROGRAM;
+            case PRIVILEGE -> PatchCode.MAY_NOT_REBOOT;
+        });
+        return Stream.concat(lacks, boot.id().isEmpty() ? Stream.of(IdentityCode.NO_BOOT_ID) : Stream.empty())
+                .map(code -> Finding.blocks(node, code))
+                .toList();
     }
 }

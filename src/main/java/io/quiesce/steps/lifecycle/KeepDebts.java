@@ -95,8 +95,8 @@ final class KeepDebts implements RunOver {
     /** Counts the skipped steps, and the waits that two people cut short. */
     static int stepsLeftOut(List<Decision> decisions) {
         return (int) decisions.stream()
-                .filter(decision -> (decision.is(Decision.SKIP) && STEPS_OF_NO_STACK.contains(decision.step()))
-                        || endsAWait(decision))
+                .filter(decision ->
+                        (decision.skipsWork() && STEPS_OF_NO_STACK.contains(decision.step())) || endsAWait(decision))
                 .count();
     }
 

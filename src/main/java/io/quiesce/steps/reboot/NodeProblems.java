@@ -28,8 +28,8 @@ final class NodeProblems {
 
     /** @param text without a full stop */
     void add(Target target, FailureReason reason, String text) {
-        texts.put(target, text);
-        reasons.put(target, reason);
+        texts.merge(target, text, (earlier, later) -> earlier + ". Also, " + later);
+        reasons.putIfAbsent(target, reason);
     }
 
     /** Returns empty if no node has a problem. */

@@ -1,6 +1,8 @@
 package io.quiesce.steps.reboot;
 
 import static io.quiesce.steps.support.StepFailureReason.INVALID_INPUT;
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.STACK_PACKAGES_CHANGED;
 import static io.quiesce.steps.support.StepFailureReason.TIMED_OUT;
 
 import io.quiesce.basics.Durations;
@@ -19,15 +21,19 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.hosts.BlockerProbe;
-import io.quiesce.hosts.Reboot;
+import io.quiesce.hosts.Patch;
 import io.quiesce.inventory.RebootSettings;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
+import io.quiesce.lease.NodeReboots.Baseline;
+import io.quiesce.plan.Naming;
 import io.quiesce.steps.hosts.BlockerWait;
+import io.quiesce.steps.hosts.StackPackages;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.RebootOption;
+import io.quiesce.transcript.Decisions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +57,8 @@ final class PatchHosts implements Step {
 
     private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
     private static final String NOT_PATCHED = "These nodes are neither patched nor rebooted. The run goes on.";
+    private static final String ACCEPTING =
+            "These nodes keep the new versions, and the run goes on to their reboot. Other nodes may have the old ones.";
     private static final int SHOWN_LINES = 20;
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -59,13 +67,24 @@ final class PatchHosts implements Step {
     private final NodeReboots reboots;
     private final SentChanges changes;
     private final BlockerWait blockers;
+    private final StackPackages packages;
+    private final Decisions decisions;
 
-    PatchHosts(AnyPlan plans, RebootNodes nodes, NodeReboots reboots, SentChanges changes, BlockerWait blockers) {
+    PatchHosts(
+            AnyPlan plans,
+            RebootNodes nodes,
+            NodeReboots reboots,
+            SentChanges changes,
+            BlockerWait blockers,
+            StackPackages packages,
+            Decisions decisions) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
         this.changes = changes;
         this.blockers = blockers;
+        this.packages = packages;
+        this.decisions = decisions;
     }
 
     @Override
@@ -74,11 +93,17 @@ final class PatchHosts implements Step {
         if (!RebootOption.PATCH.isOn(context.lease().settings())) {
             return Outcome.done();
         }
-        List<Target> unpatched = nodes.of(context).stream()
+        List<Target> chosen = nodes.of(context);
+        return patch(context, chosen).or(() -> comparePackages(context, chosen)).orElseGet(Outcome::done);
+    }
+
+    /** Returns empty once all nodes are patched. */
+    private Optional<Outcome> patch(StepContext context, List<Target> chosen) {
+        List<Target> unpatched = chosen.stream()
                 .filter(target -> !recordOf(context, target).patched())
                 .toList();
         if (unpatched.isEmpty()) {
-            return Outcome.done();
+            return Optional.empty();
         }
         Map<Target, SentChange> sent = new TreeMap<>();
         context.fanOut()
@@ -91,7 +116,7 @@ final class PatchHosts implements Step {
         Optional<Outcome> veto =
                 blockers.outcome(context, name(), busy, NOT_PATCHED).or(() -> nodes.veto(context, name(), due));
         if (veto.isPresent()) {
-            return veto.get();
+            return veto;
         }
         if (!due.isEmpty()) {
             context.fanOut()
@@ -101,6 +126,40 @@ final class PatchHosts implements Step {
                             new SentChange(result, true, changes.waited(context, target, command(context, target)))));
         }
         return judge(context, sent);
+    }
+
+    /** A user's own line has no dry run, so only its result shows whether it has left the stack alone. */
+    private Optional<Outcome> comparePackages(StepContext context, List<Target> chosen) {
+        List<String> patterns = packages.of(context);
+        Map<Target, List<String>> before = new TreeMap<>();
+        chosen.stream()
+                .filter(target ->
+                        !patterns.isEmpty() && recordOf(context, target).state() == NodeReboot.State.PLANNED)
+                .forEach(target -> reboots.baseline(context.runId(), target.node(), Baseline.STACK_PACKAGES)
+                        .ifPresent(versions -> before.put(target, versions)));
+        if (before.isEmpty()) {
+            return Optional.empty();
+        }
+        NodeProblems unread = new NodeProblems();
+        Surprises surprises = new Surprises(decisions, context.runId());
+        context.fanOut()
+                .over(before.keySet(), target -> Patch.installed(target, patterns, context.runner()))
+                .forEach((target, now) -> {
+                    if (now instanceof Reading.NotRead<List<String>> unknown) {
+                        unread.add(
+                                target,
+                                NO_ANSWER,
+                                "it is patched, but its packages cannot be listed: " + unknown.why());
+                    } else {
+                        surprises.add(
+                                target,
+                                STACK_PACKAGES_CHANGED,
+                                Patch.differences(before.getOrDefault(target, List.of()), now.orElseThrow()),
+                                changed -> "packages of the stack have changed since the plan was made: "
+                                        + Naming.firstFew(changed, SHOWN_LINES));
+                    }
+                });
+        return unread.outcome(name(), SKIPPING, failure -> failure).or(() -> surprises.outcome(name(), ACCEPTING));
     }
 
     /** The copy of an earlier try is replaced once it has failed. */
@@ -121,10 +180,10 @@ final class PatchHosts implements Step {
         String line = settings.patch()
                 .orElseThrow(() -> new StepRefused(Failures.onNodes(
                         INVALID_INPUT, name(), Map.of(target, "the inventory has no reboot.patch for it"), SKIPPING)));
-        return Reboot.patch(line, settings.patchTimeout());
+        return Patch.command(line, packages.of(context), settings.patchTimeout());
     }
 
-    private Outcome judge(StepContext context, Map<Target, SentChange> sent) {
+    private Optional<Outcome> judge(StepContext context, Map<Target, SentChange> sent) {
         NodeProblems problems = new NodeProblems();
         List<String> outputs = new ArrayList<>();
         boolean isPending = false;
@@ -153,12 +212,11 @@ final class PatchHosts implements Step {
             }
         }
         return isPending
-                ? Outcome.again(PAUSE)
+                ? Optional.of(Outcome.again(PAUSE))
                 : problems.outcome(
-                                name(),
-                                SKIPPING,
-                                failure -> failure.withCommand(firstLine(context, failure), String.join("\n", outputs)))
-                        .orElseGet(Outcome::done);
+                        name(),
+                        SKIPPING,
+                        failure -> failure.withCommand(firstLine(context, failure), String.join("\n", outputs)));
     }
 
     private static String firstLine(StepContext context, Failure failure) {

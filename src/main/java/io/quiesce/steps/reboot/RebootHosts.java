@@ -2,6 +2,7 @@ package io.quiesce.steps.reboot;
 
 import static io.quiesce.steps.support.StepFailureReason.NOT_SENT;
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.OTHER_MACHINE;
 import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
 
 import io.quiesce.command.Command;
@@ -19,6 +20,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.hosts.BlockerProbe;
 import io.quiesce.hosts.Boot;
 import io.quiesce.hosts.Reboot;
+import io.quiesce.hosts.RebootNeed;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeMachines;
 import io.quiesce.lease.NodeReboot;
@@ -26,6 +28,7 @@ import io.quiesce.lease.NodeReboots;
 import io.quiesce.lease.SeenMachine;
 import io.quiesce.steps.hosts.BlockerWait;
 import io.quiesce.steps.hosts.EngineHost;
+import io.quiesce.steps.hosts.MachineFindings;
 import io.quiesce.steps.hosts.Reboots;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
@@ -78,6 +81,7 @@ final class RebootHosts implements Step {
     private final BlockerWait blockers;
     private final EngineHost engineHost;
     private final DrainSettings settings;
+    private final AfterBoot afterBoot;
 
     RebootHosts(
             AnyPlan plans,
@@ -88,7 +92,8 @@ final class RebootHosts implements Step {
             SentChanges changes,
             BlockerWait blockers,
             EngineHost engineHost,
-            DrainSettings settings) {
+            DrainSettings settings,
+            AfterBoot afterBoot) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
@@ -98,6 +103,7 @@ final class RebootHosts implements Step {
         this.blockers = blockers;
         this.engineHost = engineHost;
         this.settings = settings;
+        this.afterBoot = afterBoot;
     }
 
     @Override
@@ -106,7 +112,8 @@ final class RebootHosts implements Step {
             plans.of(context.runId()); // throws unless the plan is approved; the guards check each change again
         }
         List<Target> chosen = nodes.of(context);
-        Optional<Outcome> unfinished = new Round(context).over(chosen);
+        Optional<Outcome> unfinished =
+                new Round(context).over(chosen).or(() -> afterBoot.check(context, name(), chosen));
         if (unfinished.isPresent()) {
             return unfinished.get();
         }
@@ -165,6 +172,7 @@ final class RebootHosts implements Step {
                         switch (verdict.next()) {
                             case REQUEST -> due.put(target, reading.orElseThrow());
                             case BACK -> cameBack(target, reading.orElseThrow());
+                            case RENAMED -> cameBackRenamed(target, reading.orElseThrow());
                             default -> heed(target, verdict);
                         }
                     });
@@ -211,10 +219,10 @@ final class RebootHosts implements Step {
                 return;
             }
             RebootNeeded.of(context, asked).forEach((target, needed) -> {
-                if (needed instanceof Reading.NotRead<Boolean> unknown) {
+                if (needed instanceof Reading.NotRead<RebootNeed> unknown) {
                     due.remove(target);
                     problems.add(target, NO_ANSWER, "whether it needs a reboot is not known: " + unknown.why());
-                } else if (!needed.orElseThrow()) {
+                } else if (!needed.orElseThrow().isNeeded()) {
                     Boot boot = Objects.requireNonNull(due.remove(target));
                     keep(target, rebootOf(target).notNeeded(boot.kernel(), boot.id()));
                     context.note(target.node() + " needs no reboot.");
@@ -258,6 +266,17 @@ final class RebootHosts implements Step {
                 keep(target, rebootOf(target).accepted(context.now()));
             }
             heed(target, RebootVerdict.stillUp(timing(target)));
+        }
+
+        /** {@link AfterBoot} asks about the name, unless it is that of another node. */
+        private void cameBackRenamed(Target target, Boot boot) {
+            NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
+            if (MachineFindings.of(List.of(found), context.cluster().nodeNames(), Map.of())
+                    .isEmpty()) {
+                cameBack(target, boot);
+            } else {
+                problems.add(target, OTHER_MACHINE, "it has come back with the name of another node: " + boot.name());
+            }
         }
 
         private void cameBack(Target target, Boot boot) {

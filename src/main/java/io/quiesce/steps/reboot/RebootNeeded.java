@@ -5,12 +5,16 @@ import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.hosts.Reboot;
+import io.quiesce.hosts.RebootNeed;
 import io.quiesce.inventory.Cluster;
+import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.PatchCode;
 import io.quiesce.steps.support.RebootOption;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Asks nodes whether they need a reboot, with the inventory's command. Changes nothing, so a plan may use it. */
 public final class RebootNeeded {
@@ -19,25 +23,36 @@ public final class RebootNeeded {
 
     /** Returns the nodes that say that they need no reboot. One whose answer is unknown is not among them. */
     public static List<String> notNeeded(StepContext context, List<Target> targets) {
-        Map<Target, Reading<Boolean>> needed = of(context, targets);
-        return targets.stream()
-                .filter(target -> needed.get(target) instanceof Reading.Read<Boolean> answer && !answer.orElseThrow())
-                .map(Target::node)
-                .toList();
+        return notNeeded(context, targets, finding -> {});
+    }
+
+    /** @param plan gets what a plan should say about those nodes */
+    public static List<String> notNeeded(StepContext context, List<Target> targets, Consumer<Finding> plan) {
+        Map<Target, Reading<RebootNeed>> answers = of(context, targets);
+        List<String> nodes = new ArrayList<>();
+        for (Target target : targets) {
+            if (answers.get(target) instanceof Reading.Read<RebootNeed> answer
+                    && !answer.value().isNeeded()) {
+                nodes.add(target.node());
+                String line = context.cluster().rebootOf(target.node()).needed().orElseThrow();
+                PatchCode.aboutNeed(target.node(), line, answer).forEach(plan);
+            }
+        }
+        return nodes;
     }
 
     /** Returns an answer for each target. It is not read if the node is silent, or has no such command. */
-    static Map<Target, Reading<Boolean>> of(StepContext context, Collection<Target> targets) {
+    static Map<Target, Reading<RebootNeed>> of(StepContext context, Collection<Target> targets) {
         Cluster cluster = context.cluster();
         return targets.isEmpty()
                 ? Map.of()
                 : context.fanOut().over(targets, target -> RebootOption.ONLY_IF_NEEDED
                         .commandOf(cluster, target.node())
-                        .map(line -> Reboot.isNeeded(target, line, context.runner()))
+                        .map(line -> RebootNeed.ask(target, line, context.runner()))
                         .orElseGet(RebootNeeded::withoutCommand));
     }
 
-    private static Reading<Boolean> withoutCommand() {
+    private static Reading<RebootNeed> withoutCommand() {
         String why = "the inventory has no reboot.needed for it";
         return new Reading.NotRead<>(why, new NotStarted(CommandResult.Reason.NOT_HERE, why));
     }

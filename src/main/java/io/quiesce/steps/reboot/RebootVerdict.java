@@ -9,18 +9,17 @@ import static io.quiesce.steps.support.StepFailureReason.OTHER_MACHINE;
 import static io.quiesce.steps.support.StepFailureReason.REBOOT_NOT_REQUESTED;
 
 import io.quiesce.basics.Durations;
-import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.NotStarted;
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.hosts.Boot;
 import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeReboot;
+import io.quiesce.plan.Naming;
 import io.quiesce.steps.hosts.MachineFindings;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What one probe of a node means for its reboot. Pure.
@@ -30,17 +29,15 @@ import java.util.Set;
  */
 record RebootVerdict(Next next, FailureReason reason, String problem) {
 
-    /** No waiting changes these. A refused login may pass, since a booting host lets only root in. */
-    private static final Set<CommandResult.Reason> LASTING = Set.of(
-            CommandResult.Reason.HOST_KEY_CHANGED,
-            CommandResult.Reason.HOST_KEY_UNKNOWN,
-            CommandResult.Reason.NO_SUCH_NODE);
+    private static final int MAX_NAMED = 10;
 
     enum Next {
         /** The node is in its old boot, and is not known to have run the command. */
         REQUEST,
         WAIT,
         BACK,
+        /** Like {@link #BACK}, but with another host name. It may be a clone, so a person decides. */
+        RENAMED,
         FAIL
     }
 
@@ -63,8 +60,7 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
     static RebootVerdict of(NodeReboot reboot, NodeMachine approved, Reading<Boot> probe, Timing timing) {
         boolean isRequested = reboot.state() != NodeReboot.State.PLANNED;
         if (probe instanceof Reading.NotRead<Boot> silent) {
-            boolean lasts = silent.result() instanceof NotStarted unsent && LASTING.contains(unsent.reason());
-            return isRequested && !lasts ? notBack(silent.why(), timing) : fail(NO_ANSWER, silent.why());
+            return isRequested ? unanswered(silent, timing) : fail(NO_ANSWER, silent.why());
         }
         Boot boot = probe.orElseThrow();
         if (boot.machineId().isEmpty() || boot.id().isEmpty()) {
@@ -77,12 +73,15 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
             return timing.isOverdue()
                     ? fail(
                             BOOT_NOT_FINISHED,
-                            "it is back, but its init system has not finished the boot within "
-                                    + Durations.text(timing.timeout()))
+                            "it is back, but its init system has not finished the boot within %s (%s)"
+                                    .formatted(Durations.text(timing.timeout()), progressOf(boot)))
                     : new RebootVerdict(Next.WAIT);
         }
         NodeMachine found = new NodeMachine(reboot.node(), boot.machineId(), boot.name());
         if (!MachineFindings.isSame(found, approved)) {
+            if (isNewBoot && found.id().equals(approved.id())) {
+                return new RebootVerdict(Next.RENAMED);
+            }
             return fail(
                     OTHER_MACHINE,
                     "another machine answers at this address: %s, expected %s"
@@ -90,6 +89,9 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
         }
         if (isNewBoot) {
             return new RebootVerdict(Next.BACK);
+        }
+        if (isRequested && boot.isStopping()) {
+            return stopping(boot, timing);
         }
         return reboot.state() == NodeReboot.State.ACCEPTED ? stillUp(timing) : new RebootVerdict(Next.REQUEST);
     }
@@ -103,6 +105,39 @@ record RebootVerdict(Next next, FailureReason reason, String problem) {
                         ("it did not go down within %s, and still answers in its old boot. The reboot is not sent again:"
                                         + " reboot the node by hand, then retry")
                                 .formatted(Durations.text(timing.untilDown())));
+    }
+
+    private static RebootVerdict stopping(Boot boot, Timing timing) {
+        return timing.isOverdue()
+                ? fail(
+                        NODE_NOT_DOWN,
+                        "it is still shutting down after %s (%s). A reset would cut that short; a retry waits again"
+                                .formatted(Durations.text(timing.timeout()), progressOf(boot)))
+                : new RebootVerdict(Next.WAIT);
+    }
+
+    private static String progressOf(Boot boot) {
+        String state = "state: " + (boot.state().isEmpty() ? "unknown" : boot.state());
+        return boot.jobs().isEmpty() ? state : state + "; waiting for " + Naming.firstFew(boot.jobs(), MAX_NAMED);
+    }
+
+    /** A refused login is awaited like silence, since a booting host lets only root in. */
+    private static RebootVerdict unanswered(Reading.NotRead<Boot> silent, Timing timing) {
+        if (!(silent.result() instanceof NotStarted unsent)) {
+            return notBack(silent.why(), timing);
+        }
+        return switch (unsent.reason()) {
+            case NO_SUCH_NODE -> fail(NO_ANSWER, silent.why());
+            case HOST_KEY_CHANGED, HOST_KEY_UNKNOWN ->
+                timing.waited().compareTo(timing.untilDown()) < 0
+                        ? new RebootVerdict(Next.WAIT)
+                        : fail(
+                                NODE_NOT_UP,
+                                ("since the reboot was sent, it shows another host key (%s). An initramfs does that"
+                                                + " while it waits for a disk passphrase. Check its console; a retry waits again")
+                                        .formatted(unsent.why()));
+            default -> notBack(unsent.why(), timing);
+        };
     }
 
     private static RebootVerdict notBack(String why, Timing timing) {

@@ -66,15 +66,17 @@ final class NodeTurns {
         if (obstacle.isPresent()) {
             return new Listing(order.runbook(), List.of(), List.of(), List.of(obstacle.get()));
         }
+        List<Finding> findings = new ArrayList<>();
         List<String> notNeeded = RebootOption.asksNeededFirst(options.settings())
-                ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names)))
+                ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names)), findings::add)
                 : List.of();
         notNeeded.forEach(names::remove);
+        findings.addAll(notes(cluster, earlier, notNeeded, names));
         return new Listing(
                 order.runbook(),
                 TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),
                 notNeeded,
-                notes(cluster, earlier, notNeeded, names));
+                findings);
     }
 
     private Optional<Finding> faultOfDiagram(RunScope scope, SeriesOrder order) {

@@ -29,6 +29,11 @@ public interface StackSupport {
     /** Returns the start variables other than cluster and reason, by runbook id. */
     Map<String, Map<String, StartSetting>> runbooks();
 
+    /** Returns patterns for the names of the stack's own packages, which only its own procedure may upgrade. */
+    default List<String> packages() {
+        return List.of();
+    }
+
     /** Returns the nodes that the run has switched off. None of its processes can still run there. */
     default Set<String> stopped(String runId) {
         return Set.of();

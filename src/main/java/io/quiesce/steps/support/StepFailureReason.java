@@ -62,6 +62,14 @@ public enum StepFailureReason implements FailureReason {
     OTHER_MACHINE,
     /** A node answers after its reboot, but its init system has not finished in time. */
     BOOT_NOT_FINISHED,
+    /** A node has another host name after its reboot. */
+    RENAMED,
+    /** Units have failed after a reboot that had not failed when the plan was made. */
+    UNITS_FAILED,
+    /** A node has rebooted, and does not say that it needs no further reboot. */
+    STILL_NEEDS_REBOOT,
+    /** After a patch, the packages of the stack are not those that the plan saw. */
+    STACK_PACKAGES_CHANGED,
     /** A node did not go down in time. */
     NODE_NOT_DOWN,
     /** A BMC refused the login, so the power state is unknown. */

@@ -53,4 +53,12 @@ public record Decision(
     public Set<String> unclear() {
         return scope.unclear();
     }
+
+    /** Begins an object that stands for a change which a skip accepts. Such a skip leaves nothing out. */
+    public static final String ACCEPTED = "accepted on ";
+
+    /** Whether a person has skipped work, and not only accepted a change. */
+    public boolean skipsWork() {
+        return is(SKIP) && objects().stream().noneMatch(object -> object.startsWith(ACCEPTED));
+    }
 }

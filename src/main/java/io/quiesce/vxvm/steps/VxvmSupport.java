@@ -169,4 +169,10 @@ public final class VxvmSupport implements StackSupport {
                 : Optional.of("Nothing was put back of what was taken from %s: %s"
                         .formatted(record.node(), ListWhatWasTaken.summary(record)));
     }
+
+    /** The vendor's packages all have this prefix, as VRTSvxvm and VRTSvcs do. */
+    @Override
+    public List<String> packages() {
+        return List.of("VRTS*");
+    }
 }

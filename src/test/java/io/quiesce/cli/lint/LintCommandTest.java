@@ -75,6 +75,18 @@ class LintCommandTest {
     }
 
     @Test
+    void findsAFaultInTheDescriptionOfAStack() throws IOException {
+        copy("hosts-shutdown", "shop-shutdown", "shop.bpmn");
+        Path scripts = Files.createDirectories(folder.resolve("scripts/shop"));
+        Files.writeString(scripts.resolve("stack.yml"), "title: Shop\npakages: [shop-*]\n");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out()).contains("stack.yml", "line 2", "pakages");
+    }
+
+    @Test
     void checksStacksAndNodesOnlyAgainstAnInventory() throws IOException {
         edit(copy("hosts-shutdown", "hosts-a", "a.bpmn"), "sourceExpression=\"all\"", "sourceExpression=\"db\"");
         copy("ceph-shutdown", "ceph-b", "b.bpmn");

@@ -10,6 +10,8 @@ import io.quiesce.lease.NodeMachine;
 import io.quiesce.lease.NodeReboot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +56,8 @@ class RebootVerdictTest {
         "ACCEPTED, n1, 4711, new, false, 15, BOOT_NOT_FINISHED",
         "ACCEPTED, n1, 4711, new, true, 99, BACK",
         "ACCEPTED, n1, 0815, new, true, 1, OTHER_MACHINE",
-        "ACCEPTED, clone, 4711, new, true, 1, OTHER_MACHINE"
+        "ACCEPTED, dhcp-17, 4711, new, true, 1, RENAMED",
+        "ACCEPTED, clone, 4711, old, true, 1, OTHER_MACHINE"
     })
     void onlyAFinishedNewBootOfTheSameMachineIsProof(
             NodeReboot.State state,
@@ -64,7 +67,7 @@ class RebootVerdictTest {
             boolean isFinished,
             int minutes,
             String expected) {
-        Reading<Boot> probe = new Reading.Read<>(new Boot(name, machine, boot, "6.1", isFinished));
+        Reading<Boot> probe = boot(name, machine, boot, isFinished ? "running" : "starting");
 
         assertThat(verdict(in(state), probe, minutes)).isEqualTo(expected);
     }
@@ -75,7 +78,9 @@ class RebootVerdictTest {
         "REQUESTED, UNREACHABLE, 14, WAIT",
         "ACCEPTED, LOGIN_REFUSED, 14, WAIT",
         "ACCEPTED, SILENT, 15, NODE_NOT_UP",
-        "ACCEPTED, HOST_KEY_CHANGED, 1, NO_ANSWER"
+        "PLANNED, HOST_KEY_CHANGED, 0, NO_ANSWER",
+        "ACCEPTED, HOST_KEY_CHANGED, 4, WAIT",
+        "ACCEPTED, HOST_KEY_CHANGED, 5, NODE_NOT_UP"
     })
     void silenceIsAwaitedOnlyAfterTheRequest(
             NodeReboot.State state, CommandResult.Reason reason, int minutes, String expected) {
@@ -88,7 +93,26 @@ class RebootVerdictTest {
     void anInitSystemThatNeverReportedAFinishedBootIsNotAwaited() {
         NodeReboot reboot = PLANNED.requested("6.1", "old", false, Instant.EPOCH);
 
-        assertThat(verdict(reboot, new Reading.Read<>(new Boot("n1", "4711", "new", "6.1", false)), 1))
-                .isEqualTo("BACK");
+        assertThat(verdict(reboot, boot("n1", "4711", "new", ""), 1)).isEqualTo("BACK");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REQUESTED, stopping, 14, WAIT", "ACCEPTED, 2 6, 14, WAIT", "ACCEPTED, stopping, 15, NODE_NOT_DOWN"})
+    void aHostThatIsShuttingDownGetsTheWholeTimeout(NodeReboot.State state, String init, int minutes, String expected) {
+        assertThat(verdict(in(state), boot("n1", "4711", "old", init), minutes)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, stopping", "new, starting"})
+    void aHostThatHangsIsReportedWithItsStateAndJobs(String id, String init) {
+        RebootVerdict.Timing overdue = new RebootVerdict.Timing(Duration.ofHours(1), Duration.ZERO, Duration.ZERO);
+
+        assertThat(RebootVerdict.of(in(NodeReboot.State.ACCEPTED), APPROVED, boot("n1", "4711", id, init), overdue)
+                        .problem())
+                .contains(init, "data.mount");
+    }
+
+    private static Reading<Boot> boot(String name, String machine, String id, String init) {
+        return new Reading.Read<>(new Boot(name, machine, id, "6.1", init, List.of(), List.of("data.mount"), Set.of()));
     }
 }

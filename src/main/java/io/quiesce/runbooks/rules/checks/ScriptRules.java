@@ -3,6 +3,8 @@ package io.quiesce.runbooks.rules.checks;
 import io.quiesce.command.Programs;
 import io.quiesce.command.Script;
 import io.quiesce.command.ScriptNames;
+import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.runbooks.files.FileText;
 import io.quiesce.runbooks.files.Limit;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.runbooks.files.UnusableScript;
@@ -45,7 +47,23 @@ public final class ScriptRules {
                         rules.checkLine(given.where(), line);
                     }
                 }));
+        contents.submission().files().forEach(rules::checkStackFile);
         return rules.violations.stream();
+    }
+
+    private void checkStackFile(String name, FileText file) {
+        if (name.matches("(.*/)?stack\\.yml")) {
+            contents.budget().spend(file.text().length() / CHARACTERS_PER_UNIT);
+            try {
+                StackFile.read(file.text());
+            } catch (IllegalArgumentException faults) {
+                violations.add(new Violation(
+                        name,
+                        Rule.UNUSABLE_SCRIPT,
+                        "The description of the stack is invalid: %s.".formatted(faults.getMessage()),
+                        "Correct it. Its keys are title, packages and groups."));
+            }
+        }
     }
 
     private void checkLine(Located<?> where, String line) {

@@ -1,0 +1,46 @@
+package io.quiesce.inventory.yaml;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.yaml.snakeyaml.nodes.Node;
+
+/**
+ * What the {@code stack.yml} beside a stack's scripts says.
+ *
+ * @param packages patterns for the names of the stack's own packages
+ */
+public record StackFile(List<String> packages) {
+
+    private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
+    private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
+
+    /** @throws IllegalArgumentException if the text has faults; the message names each with its line */
+    public static StackFile read(String text) {
+        List<FaultInInventory> faults = new ArrayList<>();
+        Optional<Node> tree = text.lines().allMatch(line -> line.matches("\\s*(#.*)?"))
+                ? Optional.empty()
+                : InventoryFile.tree(text, faults);
+        List<String> packages = tree.map(node -> packagesIn(new Branch(Branch.ROOT, node, faults)))
+                .orElse(List.of());
+        if (!faults.isEmpty()) {
+            throw new IllegalArgumentException(
+                    faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
+        }
+        return new StackFile(packages);
+    }
+
+    private static List<String> packagesIn(Branch root) {
+        Fields fields = root.fields("title", "packages", "groups");
+        fields.get("title").ifPresent(title -> title.text("the name of the stack"));
+        fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
+                .values()
+                .forEach(role -> role.text("a role")));
+        return fields.get("packages").stream()
+                .flatMap(list -> list.items("a list of packages").stream())
+                .flatMap(item -> item.text(EXPECTED_PACKAGE, PACKAGE.asMatchPredicate()).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,118 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
+import static io.quiesce.steps.support.StepFailureReason.RENAMED;
+import static io.quiesce.steps.support.StepFailureReason.STILL_NEEDS_REBOOT;
+import static io.quiesce.steps.support.StepFailureReason.UNITS_FAILED;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.hosts.Boot;
+import io.quiesce.hosts.RebootNeed;
+import io.quiesce.lease.NodeMachine;
+import io.quiesce.lease.NodeMachines;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
+import io.quiesce.lease.NodeReboots.Baseline;
+import io.quiesce.plan.Naming;
+import io.quiesce.steps.hosts.MachineFindings;
+import io.quiesce.steps.support.RebootOption;
+import io.quiesce.transcript.Decisions;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** Asks a person about a node that has come back worse than it went, before the run returns it to service. */
+@Component
+final class AfterBoot {
+
+    private static final String ACCEPTING = "The nodes are accepted as they are now, and return to service.";
+    private static final String UNCHECKED = "The run goes on without knowing whether these nodes have booted well.";
+    private static final int MAX_NAMED = 20;
+
+    private final NodeReboots reboots;
+    private final NodeMachines machines;
+    private final Decisions decisions;
+
+    AfterBoot(NodeReboots reboots, NodeMachines machines, Decisions decisions) {
+        this.reboots = reboots;
+        this.machines = machines;
+        this.decisions = decisions;
+    }
+
+    /** Returns empty if all is well on those of the nodes that have rebooted, or has been accepted. */
+    Optional<Outcome> check(StepContext context, String step, List<Target> chosen) {
+        String runId = context.runId();
+        List<Target> rebooted = chosen.stream()
+                .filter(target ->
+                        reboots.current(runId, target.node(), context.workId()).state() == NodeReboot.State.REBOOTED)
+                .toList();
+        if (rebooted.isEmpty()) {
+            return Optional.empty();
+        }
+        NodeProblems unread = new NodeProblems();
+        Surprises surprises = new Surprises(decisions, runId);
+        context.fanOut()
+                .over(rebooted, target -> Boot.read(target, context.runner()))
+                .forEach((target, reading) -> {
+                    if (reading instanceof Reading.NotRead<Boot> silent) {
+                        unread.add(target, NO_ANSWER, "it has rebooted, but does not answer now: " + silent.why());
+                    } else {
+                        checkName(runId, target, reading.orElseThrow(), surprises);
+                        checkUnits(runId, target, reading.orElseThrow(), surprises);
+                    }
+                });
+        RebootNeeded.of(context, rebooted).forEach((target, need) -> checkNeed(context, target, need, surprises));
+        return unread.outcome(step, UNCHECKED, failure -> failure).or(() -> surprises.outcome(step, ACCEPTING));
+    }
+
+    private void checkName(String runId, Target target, Boot boot, Surprises surprises) {
+        NodeMachine approved = machines.of(runId).get(target.node());
+        NodeMachine found = new NodeMachine(target.node(), boot.machineId(), boot.name());
+        if (approved == null || !approved.id().equals(found.id()) || MachineFindings.isSame(found, approved)) {
+            return;
+        }
+        String text = ("its host name has changed from %s to %s, as DHCP or cloud-init may cause. Its machine id and"
+                        + " host key are the same")
+                .formatted(approved.name(), found.name());
+        if (!surprises.add(target, RENAMED, List.of("the name " + found.name()), open -> text)) {
+            machines.rename(runId, found);
+        }
+    }
+
+    private void checkUnits(String runId, Target target, Boot boot, Surprises surprises) {
+        reboots.baseline(runId, target.node(), Baseline.FAILED_UNITS)
+                .ifPresent(before -> surprises.add(
+                        target,
+                        UNITS_FAILED,
+                        boot.failedUnits().stream()
+                                .filter(unit -> !before.contains(unit))
+                                .toList(),
+                        units -> "it has rebooted, and these units have newly failed: "
+                                + Naming.firstFew(units, MAX_NAMED)));
+    }
+
+    /** Only a run that relies on the needed line asks about an unknown answer. */
+    private static void checkNeed(StepContext context, Target target, Reading<RebootNeed> need, Surprises surprises) {
+        if (need instanceof Reading.NotRead<RebootNeed> unknown) {
+            if (RebootOption.ONLY_IF_NEEDED.isOn(context.lease().settings())) {
+                surprises.add(
+                        target,
+                        STILL_NEEDS_REBOOT,
+                        List.of("may still need a reboot"),
+                        open -> "it has rebooted, but whether it needs another reboot is not known: " + unknown.why());
+            }
+        } else if (need.orElseThrow().isNeeded()) {
+            String output = need.orElseThrow().output();
+            surprises.add(
+                    target,
+                    STILL_NEEDS_REBOOT,
+                    List.of("still needs a reboot"),
+                    open ->
+                            "it has rebooted, but says that it still needs a reboot%s. It may have booted its old kernel"
+                                    .formatted(output.isEmpty() ? "" : " (" + output + ")"));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.quiesce.steps.reboot;
+
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.FailureReason;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.Decision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What a step has found changed on its nodes, and a person may accept. <i>Skip</i> accepts exactly the changes that the
+ * question names, and leaves no node out. Not thread-safe.
+ */
+final class Surprises {
+
+    private final Set<String> accepted;
+    private final NodeProblems problems = new NodeProblems();
+    private final List<String> objects = new ArrayList<>();
+
+    Surprises(Decisions decisions, String runId) {
+        this.accepted = decisions.skipped(runId);
+    }
+
+    /**
+     * Adds the changes that nobody has accepted yet. Returns false if there is none.
+     *
+     * @param sentence words those changes, without a full stop
+     */
+    boolean add(Target target, FailureReason reason, List<String> changes, Function<List<String>, String> sentence) {
+        Function<String, String> object = change -> "%s%s: %s".formatted(Decision.ACCEPTED, target.node(), change);
+        List<String> open = changes.stream()
+                .filter(change -> !accepted.contains(object.apply(change)))
+                .toList();
+        if (!open.isEmpty()) {
+            open.stream().map(object).forEach(objects::add);
+            problems.add(target, reason, sentence.apply(open));
+        }
+        return !open.isEmpty();
+    }
+
+    /** Returns empty if there is nothing to ask. */
+    Optional<Outcome> outcome(String step, String accepting) {
+        return problems.outcome(step, accepting, failure -> failure.withObjects(objects)
+                .adding("Retry checks again. Skip accepts this."));
+    }
+}

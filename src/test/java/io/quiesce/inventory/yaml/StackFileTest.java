@@ -1,0 +1,44 @@
+package io.quiesce.inventory.yaml;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StackFileTest {
+
+    @Test
+    void theShippedFileNamesCephsPackages() throws IOException {
+        String text = Files.readString(Path.of("processes/scripts/ceph/stack.yml"));
+
+        assertThat(StackFile.read(text).packages()).contains("ceph-*", "librados*");
+    }
+
+    @Test
+    void everyKeyIsOptional() {
+        assertThat(StackFile.read("# nothing yet\n").packages()).isEmpty();
+        assertThat(StackFile.read("title: Shop\n").packages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            package: [db]             | unknown key
+            packages: db              | a list of packages
+            packages: [db, 'db; ls']  | packages[1]
+            packages: [db             | line 1
+            groups: [mons]            | groups
+            """)
+    void aFaultIsNamedWithItsPlace(String text, String named) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StackFile.read(text))
+                .withMessageContaining(named);
+    }
+}
