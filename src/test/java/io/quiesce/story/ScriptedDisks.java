@@ -18,6 +18,7 @@ public final class ScriptedDisks {
     private final Set<String> failed = new HashSet<>();
     private final Map<String, Instant> currentFrom = new HashMap<>();
     private boolean exported;
+    private String remoteMark = "REMOTE";
     private Duration reattachTakes = Duration.ZERO;
 
     ScriptedDisks(ScriptedCluster hosts) {
@@ -28,6 +29,11 @@ public final class ScriptedDisks {
     public synchronized void exportByNodes(Duration reattach) {
         exported = true;
         reattachTakes = reattach;
+    }
+
+    /** Makes vxprint show an exported disk like a local one. */
+    public synchronized void hideExports() {
+        remoteMark = "-";
     }
 
     public synchronized void fail(String disk) {
@@ -64,7 +70,7 @@ public final class ScriptedDisks {
     synchronized String records(String node, String journalState) {
         StringBuilder text = new StringBuilder("dg datadg default default 33000 1231954112.163.vb-1\n");
         for (String disk : hosts.nodes()) {
-            String state = exported && !disk.equals(node) ? "REMOTE" : "-";
+            String state = exported && !disk.equals(node) ? remoteMark : "-";
             text.append("dm %s %s\n"
                     .formatted(
                             disk, current().contains(disk) ? "sdb auto 65536 419360512 " + state : "- - - - NODEVICE"));

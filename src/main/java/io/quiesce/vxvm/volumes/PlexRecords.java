@@ -20,8 +20,11 @@ public final class PlexRecords {
     /** The states of plexes that hold a log or a future snapshot, and do not serve as mirrors. */
     private static final Pattern NO_MIRROR = Pattern.compile("LOG|BADLOG|DCOSNP|SNAP[A-Z]+");
 
-    /** The states of a disk that is gone, or that the node reaches only through another node. */
-    private static final Pattern NOT_LOCAL = Pattern.compile("REMOTE|LFAILED|LMISSING|NODEVICE|REMOVED");
+    /**
+     * The states of a disk that the node reaches by itself. Any other word, such as REMOTE, LFAILED or NODEVICE, means
+     * that the disk is gone or may go with another node.
+     */
+    private static final Set<String> LOCAL = Set.of("-", "NOHOTUSE", "SPARE", "RESERVED", "FAILING", "VOLATILE");
 
     private final String group;
     private final VeritasOutput printed;
@@ -89,9 +92,8 @@ public final class PlexRecords {
     private Set<String> disks(boolean onlyLocal) {
         Set<String> disks = new HashSet<>();
         for (List<String> disk : records("dm", 7, "'dm NAME DEVICE TYPE PRIVLEN PUBLEN STATE'")) {
-            String state = String.join(" ", disk.subList(6, disk.size()));
-            if (!onlyLocal
-                    || (!disk.get(2).equals("-") && !NOT_LOCAL.matcher(state).find())) {
+            String[] states = String.join(",", disk.subList(6, disk.size())).split(",+");
+            if (!onlyLocal || (!disk.get(2).equals("-") && LOCAL.containsAll(List.of(states)))) {
                 disks.add(key(disk.get(1)));
             }
         }

@@ -68,4 +68,15 @@ class MirrorStoriesIT extends SeriesStory<ScriptedVxvm> {
         question.answer("retry");
         run.endsAt("End_NodeIsBack");
     }
+
+    @Test
+    void aSeriesStopsIfMirrorsGoWithANodeWhoseDisksLookedShared() {
+        hosts.disks().hideExports();
+        StoryRun run = start("vxvm-rolling-reboot").approve();
+
+        child(run, "vb-2").failsAt("Task_CloseGabPorts").because(StepFailureReason.CANNOT_SPARE);
+
+        assertThat(hosts.changes("leave")).containsExactly("vb-2");
+        assertThat(hosts.changes("reboot")).isEmpty();
+    }
 }

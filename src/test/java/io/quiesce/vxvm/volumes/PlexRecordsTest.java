@@ -99,6 +99,8 @@ class PlexRecordsTest {
                 dm d2 amber_sdb auto 65536 8192 REMOTE
                 dm d3 - - - - NODEVICE
                 dm d4 sdd auto 65536 8192 LFAILED
+                dm d5 amber_sde auto 65536 8192 NETWORKED
+                dm d6 amber_sdf auto 65536 8192 NOHOTUSE,REMOTE
                 """);
 
         assertThat(layout.localDisks()).containsExactly("dg/d1");
