@@ -5,7 +5,6 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.hosts.Applications;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
@@ -100,21 +99,8 @@ public final class VxvmSupport implements StackSupport {
             return Optional.empty();
         }
         return owedBeforeOff(context, going).or(() -> going.stream()
-                .flatMap(target -> RebootVeto.of(target, new ClusterMembers(context).probe(target))
-                        .or(() -> restartedApplication(context, target))
-                        .stream())
+                .flatMap(target -> RebootVeto.of(target, new ClusterMembers(context).probe(target)).stream())
                 .findFirst());
-    }
-
-    private Optional<Failure> restartedApplication(StepContext context, Target node) {
-        List<String> halted = records.getObject().toUndo(context).applications();
-        Applications applications = new Applications(context.runner());
-        return context.cluster().applications().stream()
-                .filter(application -> halted.contains(application.name()))
-                .flatMap(application ->
-                        RebootVeto.ofApplication(node, application.name(), applications.runs(node, application))
-                                .stream())
-                .findFirst();
     }
 
     @Override

@@ -12,7 +12,6 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.RemainingCode;
-import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +124,7 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
     }
 
     @Test
-    void aNodeIsNotRebootedWhileAnApplicationRunsAgain() {
+    void anApplicationThatThePatchStartsIsHaltedAgainBeforeTheReboot() {
         hosts.on("install-updates", (node, line) -> {
             hosts.startWorkload("batch");
             return hosts.changed("patch", node);
@@ -133,12 +132,11 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
         StoryRun run =
                 start("vxvm-reboot-node", Map.of("node", "vb-2", "patch", true)).approve();
 
-        StoryRun.Question question = run.failsAt("Task_RebootHosts").because(VxvmFailureReason.APPLICATION_RUNS);
-
-        assertThat(hosts.changes("reboot")).isEmpty();
-        hosts.stopWorkload("batch");
-        question.answer("retry");
         run.endsAt(BACK);
+
+        assertThat(hosts.changes())
+                .containsSubsequence("halt batch", "patch vb-2", "halt batch", "reboot vb-2", "start batch");
+        assertRestored();
     }
 
     @Test

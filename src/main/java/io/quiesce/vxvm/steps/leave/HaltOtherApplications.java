@@ -7,11 +7,13 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
+import io.quiesce.steps.support.RunValues;
 import io.quiesce.vxvm.plan.LeavePlan;
 import io.quiesce.vxvm.steps.state.LeaveSteps;
 import io.quiesce.vxvm.steps.state.NodeRound;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.VxvmStepSentences;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
@@ -28,10 +30,12 @@ import org.springframework.stereotype.Component;
 final class HaltOtherApplications implements Step {
 
     private final LeaveSteps steps;
+    private final RunValues values;
 
-    HaltOtherApplications(LeaveSteps steps) {
+    HaltOtherApplications(LeaveSteps steps, RunValues values) {
 
         this.steps = steps;
+        this.values = values;
     }
 
     @Override
@@ -39,6 +43,8 @@ final class HaltOtherApplications implements Step {
         LeavePlan plan = context.approvedPlan(SurveyedLeave.class).plan();
         Cluster cluster = context.cluster();
         NodeRound round = steps.round(this, context, plan.target()).skippedBy(VxvmStepSentences.IF_HALT_IS_SKIPPED);
+        // marked first, so that what is halted before a skip is also halted again after a patch
+        values.setDrained(context.runId(), List.of(plan.target()), true);
         for (Application application : cluster.applications()) {
             if (plan.applications().contains(application.name())) {
                 Optional<Outcome> unfinished = round.change(

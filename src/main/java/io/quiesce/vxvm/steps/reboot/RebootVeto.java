@@ -1,7 +1,6 @@
 package io.quiesce.vxvm.steps.reboot;
 
 import static io.quiesce.steps.support.StepFailureReason.NO_ANSWER;
-import static io.quiesce.vxvm.steps.state.VxvmFailureReason.APPLICATION_RUNS;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GAB_PORTS_OPEN;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
@@ -46,19 +45,6 @@ public final class RebootVeto {
                         target,
                         "its GAB ports are not all closed (open: %s), so another node may panic"
                                 .formatted(String.join(", ", open)));
-    }
-
-    /** Returns empty only if an application that the run has halted is known to be still stopped. */
-    public static Optional<Failure> ofApplication(Target target, String name, Reading<Boolean> runs) {
-        if (runs instanceof Reading.NotRead<Boolean> silent) {
-            return veto(NO_ANSWER, target, "whether %s runs again is not known: %s".formatted(name, silent.why()));
-        }
-        return runs.orElseThrow()
-                ? veto(
-                        APPLICATION_RUNS,
-                        target,
-                        name + " runs again, perhaps because a patch has started it; stop it, and retry")
-                : Optional.empty();
     }
 
     private static Optional<Failure> veto(FailureReason reason, Target target, String why) {

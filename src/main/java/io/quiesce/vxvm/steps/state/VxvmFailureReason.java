@@ -18,8 +18,6 @@ public enum VxvmFailureReason implements FailureReason {
     STILL_MEMBER,
     /** The node is to be patched or rebooted while GAB ports of CFS, VCS or CVM are open. */
     GAB_PORTS_OPEN,
-    /** The node is to be patched or rebooted while an application that was halted runs again. */
-    APPLICATION_RUNS,
     /** VCS is to be stopped on a node where it still has service groups. */
     GROUPS_NOT_OFFLINE,
     /** A recovery or a reconfiguration keeps the node from joining. */
