@@ -19,3 +19,12 @@ packages:
   # Debian only
   - libsqlite3-mod-ceph*
   - radosgw
+# `inventory import` gives the hosts of these Ansible groups a role. The names are those of ceph-ansible and cephadm-ansible.
+groups:
+  mons: mon
+  osds: osd
+  mgrs: mgr
+  mdss: mds
+  rgws: rgw
+  admin: admin
+  clients: client

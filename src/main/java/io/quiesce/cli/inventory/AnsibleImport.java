@@ -8,10 +8,14 @@ import io.quiesce.inventory.Address;
 import io.quiesce.inventory.Names;
 import io.quiesce.inventory.Role;
 import io.quiesce.inventory.Stack;
+import io.quiesce.inventory.yaml.StackFile;
+import io.quiesce.runbooks.folder.RunbookFiles;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +55,7 @@ final class AnsibleImport {
     private final Choices choices;
     private final Map<Cause, List<String>> omitted = new LinkedHashMap<>();
     private final Map<String, String> clusterOfHost = new HashMap<>();
+    private final Map<String, Map<String, String>> usualRoles = new HashMap<>();
 
     private AnsibleImport(AnsibleList list, Choices choices) {
         this.list = list;
@@ -167,14 +172,22 @@ final class AnsibleImport {
         return become;
     }
 
+    private static Map<String, String> usualRolesOf(String stack) {
+        String file = "scripts/%s/stack.yml".formatted(stack);
+        return StackFile.read(RunbookFiles.scriptsInJar().getOrDefault(file, ""))
+                .groups();
+    }
+
     /** The cluster's own group and larger groups around it are no roles, unless the user says so. */
     private List<String> roles(String host, String cluster, Stack stack) {
+        Map<String, String> usual = usualRoles.computeIfAbsent(stack.id(), AnsibleImport::usualRolesOf);
         List<String> roles = new ArrayList<>();
         for (String group : list.groupsOf(host)) {
-            String role = choices.roles().getOrDefault(group, group);
+            String named = choices.roles().getOrDefault(group, usual.get(group));
+            String role = named == null ? group : named;
             boolean isAround = list.hosts(group).size() > list.hosts(cluster).size()
                     && list.hosts(group).containsAll(list.hosts(cluster));
-            if ((group.equals(cluster) || isAround) && !choices.roles().containsKey(group)) {
+            if ((group.equals(cluster) || isAround) && named == null) {
                 continue;
             }
             if (Role.isWord(role) && (stack.roles().isEmpty() || stack.roles().contains(new Role(role)))) {
@@ -182,6 +195,14 @@ final class AnsibleImport {
             } else {
                 omit(host, Kind.SETTING, "the group %s is no role of %s; see --role".formatted(group, stack.id()));
             }
+        }
+        if (!usual.isEmpty() && Collections.disjoint(roles, usual.values())) {
+            String expected = String.join(", ", new LinkedHashSet<>(usual.values()));
+            String own = roles.isEmpty() ? "no role" : "only " + String.join(", ", roles);
+            omit(
+                    host,
+                    Kind.IGNORED_HOST,
+                    "%s, but the runbooks of %s know %s; see --role".formatted(own, stack.id(), expected));
         }
         return roles.stream().distinct().toList();
     }

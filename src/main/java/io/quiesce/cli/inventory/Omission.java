@@ -15,6 +15,8 @@ record Omission(Kind kind, String what, List<String> hosts) {
     enum Kind {
         /** The host belongs to a cluster, which is incomplete without it. */
         MISSING_HOST("Add by hand"),
+        /** The host is imported, but no runbook of its stack selects it. */
+        IGNORED_HOST("Give these hosts a role"),
         SETTING("Not carried over"),
         SECRET("Not copied, since it may be a secret"),
         OTHER_HOST("Left out"),

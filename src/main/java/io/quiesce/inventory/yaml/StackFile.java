@@ -1,7 +1,10 @@
 package io.quiesce.inventory.yaml;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -11,8 +14,9 @@ import org.yaml.snakeyaml.nodes.Node;
  * What the {@code stack.yml} beside a stack's scripts says.
  *
  * @param packages patterns for the names of the stack's own packages
+ * @param groups the role for each Ansible group that is customary for the stack
  */
-public record StackFile(List<String> packages) {
+public record StackFile(List<String> packages, Map<String, String> groups) {
 
     private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
     private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
@@ -23,24 +27,25 @@ public record StackFile(List<String> packages) {
         Optional<Node> tree = text.lines().allMatch(line -> line.matches("\\s*(#.*)?"))
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
-        List<String> packages = tree.map(node -> packagesIn(new Branch(Branch.ROOT, node, faults)))
-                .orElse(List.of());
+        StackFile file =
+                tree.map(node -> of(new Branch(Branch.ROOT, node, faults))).orElse(new StackFile(List.of(), Map.of()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
                     faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
         }
-        return new StackFile(packages);
+        return file;
     }
 
-    private static List<String> packagesIn(Branch root) {
+    private static StackFile of(Branch root) {
         Fields fields = root.fields("title", "packages", "groups");
         fields.get("title").ifPresent(title -> title.text("the name of the stack"));
+        Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
-                .values()
-                .forEach(role -> role.text("a role")));
-        return fields.get("packages").stream()
+                .forEach((group, role) -> role.text("a role").ifPresent(name -> roles.put(group, name))));
+        List<String> packages = fields.get("packages").stream()
                 .flatMap(list -> list.items("a list of packages").stream())
                 .flatMap(item -> item.text(EXPECTED_PACKAGE, PACKAGE.asMatchPredicate()).stream())
                 .toList();
+        return new StackFile(packages, Collections.unmodifiableMap(roles));
     }
 }

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -198,6 +199,26 @@ class ImportCommandTest {
         assertThat(output).hasContent("mine");
         assertThat(Session.typing("yes\n", args).exitCode()).isZero();
         assertThat(cluster().name()).isEqualTo("web");
+    }
+
+    @Test
+    void theUsualGroupsOfCephBecomeItsRolesAndAHostWithoutOneIsNamed() {
+        Map<String, Object> groups = new HashMap<>(Map.of("_meta", Map.of("hostvars", Map.of())));
+        Map.of("mons", "a", "osds", "b", "mgrs", "c", "mdss", "d", "rgws", "e", "nfss", "f", "rack1", "a")
+                .forEach((group, host) -> groups.put(group, Map.of("hosts", List.of(host))));
+        groups.put("all", Map.of("children", List.of("mons", "osds", "mgrs", "mdss", "rgws", "nfss", "rack1")));
+
+        Session session = Session.of(
+                Map.of(), Json.write(groups), false, arguments("--cluster=all=ceph", "--role=rgws=client", "--json"));
+
+        assertThat(output)
+                .content()
+                .contains("roles: [mon, rack1]", "roles: [osd]", "roles: [mgr]", "roles: [mds]", "roles: [client]");
+        assertThat(omissions(session))
+                .filteredOn(omission -> omission.startsWith("IGNORED_HOST"))
+                .singleElement()
+                .asString()
+                .contains("[\"f\"]", "nfss");
     }
 
     @Test
