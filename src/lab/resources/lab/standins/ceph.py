@@ -1,7 +1,8 @@
 """ceph and rbd, version 16.2.15, as recorded (reference ceph.md, outputs/ceph).
 
 A question to the monitors waits until enough of them agree, and one to the manager until one is active. Only the first has a time-out.
-Not recorded, but as Ceph's sources have it: `config-key`, `mgr dump`, `pg dump`, and `ok-to-stop` while a group is unknown.
+Not recorded, but as Ceph's sources have it: `config-key`, `mgr dump`, `pg dump`, `ok-to-stop` while a group is unknown,
+stretched pools, and the health check of cephadm's maintenance mode.
 """
 import sys
 import time
@@ -19,6 +20,7 @@ FLAGS = {"pause": "pauserd,pausewr", "noup": "", "nodown": "", "noout": "", "noi
 ALWAYS_SET = "sortbitwise,recovery_deletes,purged_snapdirs,pglog_hardlimit"
 HOST_FLAGS = "{NOUP,NODOWN,NOIN,NOOUT}"
 CODES = {2: "ENOENT", 11: "EAGAIN", 16: "EBUSY", 22: "EINVAL"}
+DATACENTER, NO_ITEM = 8, 2147483647
 BYTES = 53687091200
 USED = 1523339264
 WEIGHT = 0.009796142578125
@@ -88,6 +90,10 @@ def checks(now):
     if flagged:
         text = "%d OSDs or CRUSH {nodes, device-classes} have %s flags set" % (len(flagged), HOST_FLAGS)
         found["OSD_FLAGS"] = (text, len(flagged), ["%s has flags %s" % (name, ",".join(flags)) for name, flags in flagged.items()])
+    held = now.with_fault("maintenance-mode")
+    if held:
+        text = "%d %s in maintenance mode" % (len(held), "host is" if len(held) == 1 else "hosts are")
+        found["HOST_IN_MAINTENANCE"] = (text, 1, [node_state.host_name(host) + " is in maintenance" for host in held])
     found.update(group_checks(now.groups()), **ceph_fs.checks(now))
     return dict(sorted(found.items()))
 
@@ -129,7 +135,10 @@ def health(now, words):
     if words == ["detail"]:
         for name, (text, _, details) in found.items():
             said += "\n[%s] %s: %s" % ("ERR" if severity([name]) == "HEALTH_ERR" else "WRN", name, text) + "".join("\n    " + each for each in details)
-    return said, health_json(found)
+    shown = health_json(found)
+    for name, (_, _, details) in found.items() if words == ["detail"] else ():
+        shown["checks"][name]["detail"] = [{"message": each} for each in details]
+    return said, shown
 
 
 def health_json(found):
@@ -213,12 +222,18 @@ def osd_entry(now, number):
             "up_thru": now.saved["epoch"], "down_at": 0 if osd["up"] else now.saved["epoch"], "state": sorted(state)}
 
 
+def peering(now):
+    sites = 2 if now.with_fault("second-site") else 0
+    return {"peering_crush_bucket_count": sites, "peering_crush_bucket_target": sites, "peering_crush_bucket_barrier": DATACENTER if sites else 0,
+            "peering_crush_bucket_mandatory_member": NO_ITEM}
+
+
 def osd_dump(now, words):
     by_operator = ",".join(set_flags(now))
     flags = (by_operator + "," if by_operator else "") + ALWAYS_SET
     osds = [osd_entry(now, number) for number in ceph_cluster.osds()]
     used = {name: {"rbd" if any(image.startswith(name + "/") for image in node_state.cluster()["images"]) else "mgr_devicehealth": {}} for name in node_state.cluster()["pools"].values()}
-    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
+    pools = [{"pool": int(number), "pool_name": name, "size": 3, "min_size": ceph_cluster.MIN_SIZE, **peering(now), "application_metadata": used[name]} for number, name in node_state.cluster()["pools"].items()]
     found = {"epoch": now.saved["epoch"], "fsid": node_state.cluster()["fsid"], "flags": flags, "flags_set": sorted(flags.split(",")), "pools": pools, "osds": osds,
              "crush_node_flags": {host: each for host, each in now.saved["hostFlags"].items() if each}, "device_class_flags": {}}
     lines = ["epoch %d" % found["epoch"], "fsid " + found["fsid"], "flags " + flags]
@@ -238,6 +253,11 @@ def osd_tree(now, words):
             rows.append((str(number), "hdd", "%.5f" % WEIGHT, "        osd.%d" % number, state, "1.00000" if weight else "0", "1.00000"))
             nodes.append({"id": number, "device_class": "hdd", "name": "osd.%d" % number, "type": "osd", "type_id": 0, "crush_weight": WEIGHT, "depth": 2,
                           "pool_weights": {}, "exists": 1, "status": state, "reweight": weight, "primary_affinity": 1})
+    second = now.with_fault("second-site")
+    if second:
+        nodes[0]["children"] = [-22, -21]
+        nodes[1:1] = [{"id": number, "name": name, "type": "datacenter", "type_id": DATACENTER, "pool_weights": {}, "children": sorted(ids[host] for host in hosts if (host in second) == is_second)}
+                      for number, name, is_second in ((-21, "site1", False), (-22, "site2", True))]
     width = max(len(row[3]) for row in rows)
     return "\n".join("%2s  %5s  %s  %s  %6s  %8s  %7s" % (*row[:3], row[3].ljust(width), *row[4:]) for row in rows), {"nodes": nodes, "stray": []}
 
@@ -447,10 +467,11 @@ def osd_ok_to_stop(now, words):
 
 def groups_after_stop(now, asked):
     unknown, degraded, more, inactive, already = [], [], [], [], []
+    judged = slice(-1, None) if now.with_fault("ok-to-stop-misses-pgs") else slice(None)
     for name, (state, has) in now.groups().items():
         if state == "unknown":
             unknown.append(name)
-        elif set(has) & set(asked):
+        elif set(has[judged]) & set(asked):
             if "active+" not in state:
                 already.append(name)
             if len(set(has) - set(asked)) < ceph_cluster.MIN_SIZE:

@@ -10,7 +10,7 @@ NOTIFY_OBJECTS = 8
 
 
 def hosts_with(now, fault):
-    return [node for node in node_state.nodes() if now.fault(node, fault) is not None and now.node(node)["up"]]
+    return [node for node in now.with_fault(fault) if now.node(node)["up"]]
 
 
 def client_on(node, number):

@@ -108,6 +108,20 @@ class Ceph(plain.Hosts):
 
     # Faults
 
+    def with_fault(self, fault):
+        return [node for node in node_state.nodes() if self.fault(node, fault) is not None]
+
+    def _switch_maintenance(self, node, enters):
+        """As cephadm does it, but to the units of the packages."""
+        flags = self.saved["hostFlags"].setdefault(node, [])
+        flags[:] = [flag for flag in flags if flag != "noout"] + ["noout"] * (enters and node in hosts("osd"))
+        for name in [each for each in self.saved["units"][node] if each.startswith("ceph-")]:
+            self.unit(node, name)["disabled"] = enters
+            if enters:
+                self.end(node, name, in_order=True)
+            elif self.node(node)["up"]:
+                self.start(node, name)
+
     def is_broken(self, node, name):
         if not name.startswith(OSD):
             return False
@@ -119,7 +133,10 @@ class Ceph(plain.Hosts):
         return None if fault is None else next((number for number in reversed(own) if node_state.matches(str(fault.get("osd", "")), str(number))), None)
 
     def faults_changed(self, node):
+        was_held = node in self.with_fault("maintenance-mode")
         super().faults_changed(node)
+        if was_held != (node in self.with_fault("maintenance-mode")):
+            self._switch_maintenance(node, not was_held)
         dead = self._dead_osd(node)
         if dead is not None and self.osd(dead)["in"]:
             self.unit(node, OSD + str(dead)).update({"state": FAILED, "since": self.at, "broken": True})
@@ -276,7 +293,8 @@ class Ceph(plain.Hosts):
         if not any(map(self.osd_answers, has)):
             # Nobody reports the group. It counts as stale only if the map has its first OSD as down.
             return "active+clean" if placed[0] in has else "stale+peering" if has else "stale+active+clean", has
-        if len(has) < MIN_SIZE:
+        second = self.with_fault("second-site")
+        if len(has) < MIN_SIZE or (second and len({osds()[number] in second for number in has}) < 2):
             return "undersized+degraded+peered" if self.objects(name) else "undersized+peered", has
         newest = max(self.osd(number)["since"] for number in has)
         if not self.reached(newest, PEERING_SECONDS):

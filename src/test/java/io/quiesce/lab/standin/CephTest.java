@@ -11,6 +11,7 @@ import io.quiesce.lab.standin.PretendedCluster.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -388,6 +389,44 @@ class CephTest {
                 .isEqualTo("8\n");
         assertThat(json("status").at("/servicemap/services/rgw").findValuesAsText("hostname"))
                 .containsExactly("ce-2");
+    }
+
+    @Test
+    void aHostInMaintenanceModeIsNamedInTheHealthDetails() throws Exception {
+        lab.faults("ce-4", "{\"maintenance-mode\": {}}");
+
+        assertThat(json("health detail")
+                        .at("/checks/HOST_IN_MAINTENANCE/detail")
+                        .findValuesAsText("message"))
+                .containsExactly("ce-4 is in maintenance");
+        assertThat(json("osd dump").at("/crush_node_flags/ce-4/0").asText()).isEqualTo("noout");
+        assertThat(json("osd stat").path("num_up_osds").asInt()).isEqualTo(3);
+
+        lab.faults("ce-4", "{}");
+
+        awaitClean();
+        assertThat(lab.output("ce-1", "ceph health")).isEqualTo("HEALTH_OK\n");
+    }
+
+    @Test
+    void okToStopApprovesTheLastCopyInASiteAndTheGroupThenStopsServing() {
+        List.of("ce-3", "ce-4").forEach(host -> lab.faults(host, "{\"second-site\": {}}"));
+
+        assertThat(lab.exitCode("ce-1", "ceph osd ok-to-stop 1")).isZero();
+        lab.output("ce-2", STOP_OSDS);
+
+        awaitUntil(() -> lab.output("ce-1", "ceph pg stat").contains("peered"));
+    }
+
+    @Test
+    void okToStopOfCeph20MissesAGroupWhoseFirstOsdStops() {
+        String degraded = "\"degraded-group\": {\"group\": \"2.c\"}";
+        lab.faults("ce-1", "{%s}".formatted(degraded));
+        assertThat(lab.exitCode("ce-1", "ceph osd ok-to-stop 2")).isEqualTo(16);
+
+        lab.faults("ce-1", "{%s, \"ok-to-stop-misses-pgs\": {}}".formatted(degraded));
+
+        assertThat(lab.exitCode("ce-1", "ceph osd ok-to-stop 2")).isZero();
     }
 
     @Test
