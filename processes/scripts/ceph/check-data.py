@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 # Checks that the OSDs are up and the PGs are active+clean.
-# uses: cluster.py plugin.py record.py
+# uses: cluster.py maintenance.py plugin.py record.py
 import time
 from typing import List, Sequence
 
+import maintenance
 import record
 from cluster import HOSTS, OSDS, RECORD, STATUS, Cluster, is_active, read, silent
 from plugin import CRITICAL, OK, UNKNOWN, WARNING, Result, check, verb
@@ -66,7 +67,7 @@ def main(_: List[str]) -> Result:
         # PGs are inactive for a moment whenever an OSD comes or goes.
         time.sleep(PEERING_SECONDS)
         cluster = read(STATUS, HOSTS, OSDS, RECORD)
-    return decide(cluster, mute)
+    return maintenance.advised(cluster, decide(cluster, mute))
 
 
 if __name__ == "__main__":

@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 # Checks whether somebody has set an OSD flag or taken a file system down.
-# uses: cluster.py plugin.py record.py
-from typing import List, NamedTuple, Sequence
+# uses: cluster.py maintenance.py plugin.py record.py
+# Arguments: [--only=noout|cephfs|others]. The first two are OK once that change by Quiesce is undone, whoever undid it.
+from typing import Callable, Dict, List, NamedTuple, Sequence, Tuple
 
+import maintenance
 import record
-from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, Cluster, read
-from plugin import CRITICAL, OK, WARNING, Result, check, listed, verb
+from cluster import FILESYSTEMS, HOSTS, OSDS, RECORD, STATUS, Cluster, read
+from plugin import CRITICAL, OK, WARNING, Failure, Result, check, listed, verb
 
 OSD_FLAGS = ("noout", "noin", "noup", "nodown")
 
@@ -16,6 +18,13 @@ class Setting(NamedTuple):
     remedy: str = ""
     node: str = ""
     flag: str = ""
+
+
+PARTS: Dict[str, Tuple[Callable[[Setting], bool], str]] = {
+    "": (lambda _: True, "No OSD flag is set."),
+    "--only=noout": (lambda each: bool(each.remedy and each.flag), "No noout is left from Quiesce."),
+    "--only=cephfs": (lambda each: bool(each.remedy and not each.flag), "No file system is left down by Quiesce."),
+    "--only=others": (lambda each: not each.remedy, "Nobody else has set an OSD flag.")}
 
 
 def own_noout(host: str) -> str:
@@ -52,10 +61,13 @@ def advice(found: Sequence[Setting]) -> str:
     return f"{'Unset' if all(setting.flag for setting in ours) else 'Undo'} {verb(len(ours), 'it', 'them')}."
 
 
-def decide(cluster: Cluster) -> Result:
-    found = settings(cluster)
+def decide(cluster: Cluster, part: str = "") -> Result:
+    if part not in PARTS:
+        raise Failure(f"Expected no argument or one of {listed(filter(None, PARTS))}, but got: {part}.")
+    belongs, all_clear = PARTS[part]
+    found = list(filter(belongs, settings(cluster)))
     if not found:
-        return Result(OK, "No OSD flag is set.")
+        return Result(OK, all_clear)
     return Result(CRITICAL if any(setting.flag == "pause" for setting in found) else WARNING,
                   listed(setting.fact for setting in found) + ".",
                   [(setting.fact, "by Quiesce" if setting.remedy else "") for setting in found],
@@ -63,5 +75,10 @@ def decide(cluster: Cluster) -> Result:
                   next((setting.remedy for setting in found if setting.remedy), ""), advice(found))
 
 
+def main(arguments: List[str]) -> Result:
+    cluster = read(STATUS, OSDS, HOSTS, FILESYSTEMS, RECORD)
+    return maintenance.advised(cluster, decide(cluster, " ".join(arguments)))
+
+
 if __name__ == "__main__":
-    check(lambda _: decide(read(OSDS, HOSTS, FILESYSTEMS, RECORD)))
+    check(main)

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # Checks Ceph's health, apart from what the other checks report.
-# uses: cluster.py plugin.py
+# uses: cluster.py maintenance.py plugin.py
+import maintenance
 from cluster import STATUS, Cluster, read
 from plugin import OK, WARNING, Result, check
 
@@ -17,8 +18,9 @@ def decide(cluster: Cluster) -> Result:
         return Result(OK, "Ceph reports no other health problem.")
     severity, _, message = found[0]
     more = f", and {len(found) - 1} more" if len(found) > 1 else ""
+    held = maintenance.hosts(cluster)
     return Result(WARNING, f"{severity}: {message}{more}.", [(code, text) for _, code, text in found],
-                  advice="Read ceph health detail.")
+                  advice=maintenance.advice(held) if held else "Read ceph health detail.")
 
 
 if __name__ == "__main__":

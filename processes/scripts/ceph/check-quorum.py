@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # Checks that all monitors are in quorum.
-# uses: cephcli.py cluster.py plugin.py record.py
+# uses: cephcli.py cluster.py maintenance.py plugin.py record.py
 from typing import List
 
+import maintenance
 import record
 from cephcli import NoQuorum
 from cluster import HOSTS, RECORD, STATUS, Cluster, read
@@ -21,7 +22,8 @@ def decide(cluster: Cluster) -> Result:
 
 def main(_: List[str]) -> Result:
     try:
-        return decide(read(STATUS, HOSTS, RECORD))
+        cluster = read(STATUS, HOSTS, RECORD)
+        return maintenance.advised(cluster, decide(cluster))
     except NoQuorum:
         return Result(CRITICAL, "The monitors have no quorum.", remedy="ceph-restart",
                       advice="Start the monitors, and then the other daemons.")

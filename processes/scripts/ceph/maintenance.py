@@ -13,21 +13,34 @@ ENDING = " is in maintenance"
 
 def hosts(cluster: Cluster) -> List[str]:
     """Returns them as cephadm spells them. Only `health detail` has the names, so it is asked if there are any."""
-    if CODE not in cluster[STATUS]["health"]["checks"]:
+    if STATUS in cluster.answers and CODE not in cluster[STATUS]["health"]["checks"]:
         return []
-    check = (cluster if HEALTH in cluster.answers else read(HEALTH))[HEALTH]["checks"].get(CODE, {"detail": []})
+    if HEALTH not in cluster.answers:
+        cluster.answers = {**cluster.answers, **read(HEALTH).answers}
+    check = cluster[HEALTH]["checks"].get(CODE, {"detail": []})
     lines = [each["message"] for each in check["detail"]]
     if not all(line.endswith(ENDING) for line in lines):
         raise Failure(f"Expected 'HOST{ENDING}' in the details of {CODE}, but got: {listed(lines)}.")
     return [line[:-len(ENDING)] for line in lines]
 
 
+def nodes(cluster: Cluster) -> List[str]:
+    """Returns them by their names in the inventory."""
+    return [cluster.inventory.name(host) for host in hosts(cluster)]
+
+
 def advice(names: Sequence[str]) -> str:
     return f"When the work is done, run: ceph orch host maintenance exit {names[0] if len(names) == 1 else 'HOST'}"
 
 
-def refusal(cluster: Cluster, nodes: Sequence[str]) -> Optional[Result]:
-    own = [host for host in hosts(cluster) if any(same_host(cluster.inventory.name(host), [node]) for node in nodes)]
+def advised(cluster: Cluster, result: Result) -> Result:
+    """Tells how the mode ends, if a result is about such a host and has no other remedy."""
+    found = None if result.remedy else refusal(cluster, [node for node, _ in result.nodes])
+    return result._replace(advice=found.advice) if found else result
+
+
+def refusal(cluster: Cluster, names: Sequence[str]) -> Optional[Result]:
+    own = [host for host in hosts(cluster) if any(same_host(cluster.inventory.name(host), [name]) for name in names)]
     if not own:
         return None
     return Result(CRITICAL, f"{listed(own)} {verb(len(own))} in cephadm's maintenance mode.",

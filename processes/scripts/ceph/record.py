@@ -1,8 +1,9 @@
 # The state before a shutdown or the stop of a host, and what Quiesce changed. The cluster itself keeps it.
-# uses: cephcli.py cluster.py plugin.py
+# uses: cephcli.py cluster.py maintenance.py plugin.py
 import json
 from typing import List, Mapping, NamedTuple, Optional, Sequence
 
+import maintenance
 from cephcli import Command, ceph
 from cluster import OSDS, RECORD, Cluster, read
 from plugin import Failure
@@ -96,8 +97,9 @@ def renewed(cluster: Cluster) -> Record:
 
 
 def remedy(cluster: Cluster, down: Sequence[str], but: Sequence[str] = ()) -> str:
-    """Returns the runbook that starts these daemons, leaving the hosts in `but` aside."""
+    """Returns the runbook that starts these daemons, leaving aside the hosts in `but` and those in maintenance mode."""
     record = of(cluster)
+    but = [*but, *maintenance.nodes(cluster)]
     nodes: List[str] = [node for node in cluster.by_node(down) if cluster.inventory.node(node) and node not in but]
     stopped: Optional[str] = next((node for node in nodes if node in record.hosts), None)
     if nodes and record.closed:

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 # Starts the host's enabled Ceph daemons of these kinds, but not those that were stopped before.
-# uses: plugin.py units.py
+# uses: host_units.py plugin.py units.py
 # Arguments: KIND,KIND... [DAEMONS], such as: osd,mgr "osd.* mgr.a except osd.4"
 from fnmatch import fnmatchcase
 from typing import List, Sequence
 
+import host_units
 import units
 from plugin import Failure, command, listed
 
@@ -22,6 +23,8 @@ def main(arguments: List[str]) -> str:
     chosen = decide(units.read(kinds), arguments[1] if arguments[1:] else "*")
     if not chosen:
         return "There is nothing to start."
+    if any(map(host_units.read().is_held, chosen)):
+        raise Failure("Nothing is started, because the cluster's target is disabled, as in cephadm's maintenance mode.")
     # An OSD without monitors gives up, and after a few starts systemd refuses more.
     units.systemctl("reset-failed", chosen)
     complaint = units.systemctl("start", chosen)

@@ -1,10 +1,11 @@
 # What a restart or the start of a host undoes.
-# uses: cephcli.py cluster.py inventory.py plugin.py record.py
+# uses: cephcli.py cluster.py inventory.py maintenance.py plugin.py record.py
 from typing import NamedTuple, Sequence
 
+import maintenance
 import record
 from cephcli import ceph
-from cluster import FILESYSTEMS, OSDS, RECORD, Cluster, read
+from cluster import FILESYSTEMS, OSDS, RECORD, STATUS, Cluster, read
 from inventory import same_host
 from plugin import Failure
 
@@ -33,7 +34,7 @@ def taken_down(cluster: Cluster) -> Sequence[str]:
 
 
 def read_for(hosts: Sequence[str]) -> Cluster:
-    return read(OSDS, RECORD) if hosts else read(OSDS, RECORD, FILESYSTEMS)
+    return read(STATUS, OSDS, RECORD) if hosts else read(OSDS, RECORD, FILESYSTEMS)
 
 
 def recorded(cluster: Cluster, hosts: Sequence[str]) -> Changes:
@@ -49,8 +50,8 @@ def unrecorded(cluster: Cluster, hosts: Sequence[str]) -> Changes:
     before = record.of(cluster)
     if not hosts:
         return Changes() if before.shutdown else Changes(True, (), taken_down(cluster)).in_effect(cluster)
-    buckets = [same_host(host, cluster[OSDS]["crush_node_flags"])
-               for host in hosts if host not in before.hosts and host not in cluster.inventory.skipped]
+    others = [*before.hosts, *cluster.inventory.skipped, *maintenance.nodes(cluster)]
+    buckets = [same_host(host, cluster[OSDS]["crush_node_flags"]) for host in hosts if host not in others]
     return Changes(groups=list(filter(None, buckets))).in_effect(cluster)
 
 

@@ -78,6 +78,12 @@ class Bed(cluster.Cluster):
             code: {"severity": "HEALTH_WARN", "summary": {"message": code}, "muted": False} for code in codes}
         return self
 
+    def in_maintenance(self, host):
+        details = [{"message": f"{host}.lab.example is in maintenance"}]
+        self.answers["health detail"] = {"checks": {"HOST_IN_MAINTENANCE": {"detail": details}}}
+        self[cluster.OSDS]["crush_node_flags"][host] = ["noout"]
+        return self.with_health("HOST_IN_MAINTENANCE")
+
     def docs(self, **fields):
         self.filesystems()["docs"].update(fields)
         return self

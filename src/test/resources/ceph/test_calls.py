@@ -92,3 +92,18 @@ class Calls(Host):
 
         self.assertEqual(self.call("stop-daemons.py", "osd"), (1, "osd.0 did not stop.\n"))
         self.assertEqual(self.call("stop-daemons.py")[0], 1)
+
+    def test_nothing_is_started_under_a_disabled_target(self):
+        target = "Id=ceph-a5b6987d-f939-4458-b913-b6e9e5d8fd64.target\\nActiveState=inactive\\nUnitFileState=disabled"
+        self.install("systemctl", f"""[ "$1" = show ] || echo "$1" >> "$PATH/starts"
+            sed s/=active/=inactive/ "$ANSWERS/systemctl-show-cephadm.txt"; printf '\\n\\n{target}\\n'""")
+
+        self.assertEqual(self.call("start-daemons.py", "mon,osd")[0], 1)
+        self.assertFalse((self.bin / "starts").exists())
+
+    def test_only_the_start_of_a_host_needs_neither_quorum_nor_a_known_name(self):
+        self.install("ceph", CEPH)
+        self.assertEqual([self.call("check-host.py", *words.split())[0] for words in ("gravel", "clay", "--start clay")], [0, 3, 0])
+
+        self.install("ceph", "echo timed out >&2; exit 1")
+        self.assertEqual([self.call("check-host.py", *words.split())[0] for words in ("gravel", "--start gravel")], [3, 0])

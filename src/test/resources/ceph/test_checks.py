@@ -120,6 +120,33 @@ class State(unittest.TestCase):
 
         self.assertEqual(names(script("check-roles").decide(bed)), ["clay", "gravel", "pebble"])
 
+    def test_a_rolling_reboot_names_the_hosts_that_no_role_selects_whatever_the_order(self):
+        bed = Bed(NODES.replace("0.14 osd", "0.14 osds").replace("0.13 mon,osd", "0.13 mon"))
+
+        self.assertEqual(names(script("check-roles").decide(bed, reboots=True)), ["gravel"])
+
+    def test_each_change_of_quiesce_is_seen_undone_apart_from_the_operators(self):
+        def found(bed):
+            return [names(script("check-flags").decide(bed, "--only=" + part)) for part in ("noout", "cephfs", "others")]
+
+        def shut_down():
+            return Bed().recorded(shutdown=True, noout=True, filesystems=["docs"]).noout(4)
+
+        self.assertEqual(found(shut_down().noout().docs(max_mds=0)), [["noout is set"], ["CephFS docs is down"], ["noout is set on osd.4"]])
+        self.assertEqual(found(shut_down()), [[], [], ["noout is set on osd.4"]])
+        self.assertRaises(Failure, script("check-flags").decide, Bed(), "--only=all")
+
+    def test_a_host_in_maintenance_mode_is_never_offered_for_start(self):
+        bed = Bed().in_maintenance("slate").without_monitor("slate").stopped(2)
+
+        results = [script(name).decide(bed) for name in ("check-quorum", "check-flags", "check-health")]
+        results = [script("maintenance").advised(bed, each) for each in results + [script("check-data").decide(bed, [])]]
+
+        for result in results:
+            self.assertEqual((result.status, result.remedy), (WARNING, ""))
+            self.assertIn("ceph orch host maintenance exit slate.lab.example", result.advice)
+        self.assertEqual(script("undo").unrecorded(bed, ["slate"]).groups, [])
+
     def test_a_paused_proxmox_guest_counts(self):
         guests = [{"vmid": 100, "name": "db", "status": "paused"}, {"vmid": 101, "status": "stopped"}]
 

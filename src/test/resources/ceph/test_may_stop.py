@@ -108,9 +108,7 @@ class WhichHosts(unittest.TestCase):
         self.assertRaises(plugin.Failure, ask, Bed(nodes).with_gateways("gw-1"), "pebble")
 
     def test_a_host_in_maintenance_is_left_to_cephadm(self) -> None:
-        bed = Bed().with_health("HOST_IN_MAINTENANCE")
-        details = [{"message": "gravel.lab.example is in maintenance"}]
-        bed.answers["health detail"] = {"checks": {"HOST_IN_MAINTENANCE": {"detail": details}}}
+        bed = Bed().in_maintenance("gravel")
 
         result = ask(bed, "gravel")
 

@@ -3,6 +3,7 @@ import unittest
 from bed import Bed, cluster, names, record, script, text
 
 undo, units = script("undo"), script("units")
+FSID = "a5b6987d-f939-4458-b913-b6e9e5d8fd64"
 
 
 def shut_down(bed):
@@ -118,6 +119,29 @@ class Units(unittest.TestCase):
 
             self.assertLessEqual({"osd.0", "mon.basalt"}, {unit.daemon for unit in found if unit.enabled})
             self.assertIn("mgr", [unit.kind for unit in found])
+
+    def daemons(self, *shown):
+        blocks = [f"Id={name.replace('FSID', FSID)}\nActiveState={state}\nUnitFileState={enabled}\n" for name, state, enabled in shown]
+        result = script("check-daemons").decide(script("host_units").parse("\n".join(blocks)), "gravel")
+        return result.status, names(result), result.remedy
+
+    def test_a_gateway_that_has_failed_or_stopped_is_a_warning_that_no_runbook_repairs(self):
+        osd = ("ceph-osd@3.service", "active", "enabled")
+
+        self.assertEqual(self.daemons(osd, ("ceph-radosgw@rgw.gravel.service", "failed", "enabled")), (1, ["rgw.gravel"], ""))
+        self.assertEqual(self.daemons(("ceph-FSID@rgw.s3.gravel.qx.service", "inactive", "enabled")), (1, ["rgw.s3.gravel.qx"], ""))
+        self.assertEqual(self.daemons(("ceph-FSID@nfs.a.0.0.gravel.qx.service", "active", "enabled")), (0, [], ""))
+
+    def test_a_host_on_which_no_daemon_runs_is_a_warning(self):
+        self.assertEqual(self.daemons(), (1, ["no unit"], ""))
+        self.assertEqual(self.daemons(("ceph-FSID@crash.gravel.service", "active", "enabled")), (1, ["no unit"], ""))
+        self.assertEqual(self.daemons(("ceph-osd@3.service", "inactive", "disabled")), (1, ["osd.3"], ""))
+
+    def test_daemons_are_offered_for_start_unless_cephadms_target_is_disabled(self):
+        osd = ("ceph-FSID@osd.3.service", "inactive", "enabled")
+
+        self.assertEqual(self.daemons(osd, ("ceph-FSID.target", "active", "enabled")), (1, ["osd.3"], "ceph-start-host gravel"))
+        self.assertEqual(self.daemons(osd, ("ceph-FSID.target", "inactive", "disabled")), (1, ["osd.3"], ""))
 
     def test_only_what_ran_before_is_started(self):
         before = record.Record(shutdown=True, down=["osd.4"], ran=["mgr.a"])
