@@ -1,10 +1,14 @@
 package io.quiesce.story;
 
+import static io.quiesce.steps.support.StepFailureReason.CANNOT_SPARE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.steps.hosts.HostCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** One host of Ceph is rebooted, or a batch of them. */
 class CephRebootStoriesIT extends Story<ScriptedCeph> {
@@ -13,6 +17,9 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
     private static final String LONG_WAIT = "Task_DecideLongWait";
     private static final int WARNING = 1;
     private static final int CRITICAL = 2;
+
+    @Autowired
+    private OpenChanges openChanges;
 
     CephRebootStoriesIT() {
         super(ScriptedCeph::new);
@@ -31,12 +38,15 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         assertThat(hosts.lines().stream().filter(line -> !line.startsWith("check-guests")))
                 .map(line -> line.replace("'", ""))
                 .containsExactly(
-                        "check-may-reboot.py ce-1 ce-4",
-                        "check-may-reboot.py ce-1 ce-4",
+                        "may-stop.py ce-1 ce-4",
+                        "check-host.py ce-1 ce-4",
+                        "may-stop.py ce-1 ce-4",
                         "prepare-reboot.py ce-1 ce-4",
+                        "may-stop.py ce-1 ce-4",
                         "stop-daemons.py osd mds",
                         "stop-daemons.py osd mds",
                         "wait-for-peering.py ce-1 ce-4",
+                        "may-stop.py ce-1 ce-4",
                         "start-daemons.py mon,mgr,osd,mds",
                         "start-daemons.py mon,mgr,osd,mds",
                         "check-host-back.py ce-1 ce-4",
@@ -63,15 +73,69 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
 
     @Test
     void aWarningThatTheApproverDidNotSeeStopsTheRunBeforeAnyChange() {
-        hosts.answer("check-may-reboot", WARNING, "An OSD is down.\nobject: osd.4");
+        hosts.answer("may-stop", WARNING, "An OSD is down.\nobject: osd.4");
         StoryRun run = reboot("ce-1");
         run.asks("Task_ApprovePlan");
-        hosts.answer("check-may-reboot", WARNING, "An OSD and a monitor are down.\nobject: osd.4\nobject: mon.ce-2");
+        hosts.answer("may-stop", WARNING, "An OSD and a monitor are down.\nobject: osd.4\nobject: mon.ce-2");
 
-        run.approve().failsAt("Task_StillSpare").refuses("operator", "skip").answer("abandon");
+        run.approve().failsAt("Task_Prepare").refuses("operator", "skip").answer("abandon");
 
         run.endsAt("End_RebootAbandoned");
         assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
+    void aMonitorThatDiesDuringThePatchHoldsTheRebootBackUntilItReturns() {
+        StoryRun run = patchedWhileAMonitorDies();
+        StoryRun.Question question = run.failsAt("Task_StopAgain", "ce-2").because(CANNOT_SPARE);
+        assertThat(hosts.changes("reboot")).isEmpty();
+
+        hosts.fix("may-stop");
+        question.answer("retry");
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes()).containsOnlyOnce("patch ce-2", "reboot ce-2");
+    }
+
+    @Test
+    void aHostThatCannotBeSparedAfterItsPatchIsPutBackWithoutItsReboot() {
+        StoryRun run = patchedWhileAMonitorDies();
+
+        run.failsAt("Task_StopAgain", "ce-2").answer("skip");
+
+        run.endsAt("End_StepsWereSkipped");
+        assertThat(hosts.changes()).endsWith("patch ce-2", "run start-daemons", "run restore");
+        assertThat(openChanges.of(hosts.name())).isEmpty();
+    }
+
+    private StoryRun patchedWhileAMonitorDies() {
+        hosts.duringPatch(() -> hosts.answer("may-stop", CRITICAL, "Only 1 of 3 monitors is left.\nobject: mon.ce-2"));
+        return start(RUNBOOK, Map.of("node", "ce-2", "patch", true)).approve();
+    }
+
+    @Test
+    void daemonsThatThePatchHasStartedAreStoppedAgain() {
+        start(RUNBOOK, Map.of("node", "ce-2", "patch", true)).approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.changes())
+                .containsSequence("run stop-daemons", "patch ce-2", "run stop-daemons", "reboot ce-2");
+    }
+
+    @Test
+    void aSecondRebootPutsBackWhatAnAbandonedOneHasLeft() {
+        hosts.answer("check-flags --only=noout", WARNING, "noout is set on ce-2.");
+        hosts.answer("check-daemons", WARNING, "Ceph daemons are stopped.");
+        StoryRun first = patchedWhileAMonitorDies();
+        first.failsAt("Task_StopAgain").answer("abandon");
+        first.endsAt("End_RebootAbandoned");
+        assertThat(openChanges.of(hosts.name()))
+                .extracting(OpenChange::phrase)
+                .containsExactlyInAnyOrder("noout is set", "Ceph daemons are stopped");
+        hosts.fix("may-stop");
+
+        reboot("ce-2").approve().endsAt("End_HostIsBack");
+
+        assertThat(openChanges.of(hosts.name())).isEmpty();
     }
 
     @Test
@@ -80,10 +144,10 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         StoryRun run = reboot("ce-1,ce-4").approve();
         StoryRun.Question failure = run.failsAt("Task_StopOsds");
         hosts.fix("stop-daemons");
-        hosts.answer("check-may-reboot", CRITICAL, "It is not safe.");
+        hosts.answer("may-stop", CRITICAL, "It is not safe.");
 
         failure.answer("retry");
-        run.failsAt("Task_StillSpare");
+        run.failsAt("Task_Prepare");
         run.abort();
 
         run.endsAt("End_RebootAborted");

@@ -35,6 +35,14 @@ class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
     }
 
     @Test
+    void thePlanNamesAHostThatNoRoleSelects() {
+        hosts.answer("check-roles --reboot", 1, "fs-1 runs mds, and is not rebooted.\nobject: fs-1");
+
+        assertThat(start(RUNBOOK).asks("Task_ApprovePlan").shows("planView").toString())
+                .contains("fs-1 runs mds");
+    }
+
+    @Test
     void theHostsOfARackGoTogether() {
         activeManagerIsOn("ce-1");
         StoryRun run = start(RUNBOOK, Map.of("batchBy", "rack", "onlyNodes", "ce-1, ce-2, ce-4"))

@@ -124,6 +124,15 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     }
 
     @Test
+    void aHostInMaintenanceModeIsNotStarted() {
+        hosts.answer("check-host", CRITICAL, "ce-4 is in cephadm's maintenance mode.");
+
+        startOn(START_HOST, "ce-4").asks("Task_ApprovePlan").refuses("approver", "approve");
+
+        assertThat(hosts.changes()).isEmpty();
+    }
+
+    @Test
     void aShutdownThatCannotHaltItsApplicationStopsNoDaemon() {
         hosts.fault("ce-c1", Fault.APPLICATION_DOES_NOT_STOP);
         StoryRun run = start(SHUTDOWN).approve();

@@ -1,8 +1,10 @@
 package io.quiesce.story;
 
+import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
+import io.quiesce.command.Target;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,17 +23,20 @@ public final class ScriptedCeph extends ScriptedCluster {
 
     private final Map<String, CommandResult> answers = new HashMap<>();
     private final List<String> lines = new ArrayList<>();
+    private Runnable duringPatch = () -> {};
 
     public ScriptedCeph(Clock clock) {
         super("ceph", clock, "ce-1", "ce-2", "ce-3", "ce-4", "ce-c1");
         application("ledger", "ce-c1");
         on(FOLDER + ".*", (node, line) -> {
             lines.add(line.substring(FOLDER.length()));
-            return answer(line.substring(FOLDER.length(), line.indexOf(".py")));
+            String script = line.substring(FOLDER.length(), line.indexOf(".py"));
+            String withArguments = script + line.substring(line.indexOf(".py") + ".py".length());
+            return answer(answers.containsKey(withArguments) ? withArguments : script);
         });
     }
 
-    /** @param script its name without folder and ending */
+    /** @param script its name without folder and ending; with arguments, it stands for only that call */
     public synchronized void answer(String script, int exitCode, String output) {
         answers.put(script, new Exited(exitCode, Output.of(output + "\n"), Output.EMPTY));
     }
@@ -43,6 +48,19 @@ public final class ScriptedCeph extends ScriptedCluster {
 
     public synchronized void fix(String script) {
         answers.remove(script);
+    }
+
+    public synchronized void duringPatch(Runnable event) {
+        duringPatch = event;
+    }
+
+    @Override
+    public synchronized CommandResult run(Target target, Command command) {
+        CommandResult result = super.run(target, command);
+        if (command.kind().isAct() && command.line().contains("install-updates")) {
+            duringPatch.run();
+        }
+        return result;
     }
 
     private CommandResult answer(String script) {

@@ -15,7 +15,7 @@ class CephRebootIT extends CephScenarioIT {
     @Test
     void hostsRebootInTurnUnderOneApprovalButNoRackThatHoldsTwoCopies() {
         Run rack = start("ceph-reboot-host", of("ce-1,ce-4"));
-        assertThat(rack.shown("Task_ApprovePlan", "planView").toString()).contains("Stopping osd.0, osd.3 and osd.4");
+        assertThat(rack.shown("Task_ApprovePlan", "planView").toString()).contains("Without osd.0, osd.3 and osd.4");
         assertThat(page(rack).at("/plan/blocked").asBoolean()).isTrue();
         rack.decide("operator", "Task_ApprovePlan", "reject");
         assertEnd(rack, "End_PlanWasRejected");
