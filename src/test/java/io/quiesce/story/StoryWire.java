@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Primary;
 
 /** Replaces SSH and the BMCs of the shared engine with the hosts of the current story. */
 @Primary
-final class StoryWire implements CommandRunner {
+public final class StoryWire implements CommandRunner {
 
     private final SeenNodes seen;
     private volatile CommandRunner hosts = new ScriptedCommandRunner();
@@ -19,7 +19,7 @@ final class StoryWire implements CommandRunner {
         this.seen = seen;
     }
 
-    void connect(CommandRunner cluster) {
+    public void connect(CommandRunner cluster) {
         hosts = cluster;
     }
 

@@ -123,7 +123,8 @@ public final class Timeline {
                 .param(OffsetDateTime.now(clock))
                 .query(String.class)
                 .list();
-        if (!states.isEmpty() && states.stream().allMatch("QUEUED"::equals)) {
+        // a step whose engine has died in the simulation is running, but in no thread
+        if (!states.isEmpty() && (states.stream().allMatch("QUEUED"::equals) || !steps.isInFlight())) {
             steps.startWhatIsDue();
         }
         return !states.isEmpty();

@@ -1,0 +1,68 @@
+package io.quiesce.simulation;
+
+import io.quiesce.simulation.Wire.Mishap;
+import io.quiesce.story.Fault;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
+
+/**
+ * Something that happens to a run. To add one, add a line to {@link #ALL} or to {@link Model#disturbances()}.
+ *
+ * @param action gets the node that the aim has selected
+ */
+record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
+
+    /** Where the search tries a disturbance. */
+    enum Aim {
+        /** On the node that is worked on. */
+        NODE,
+        /** On that node's {@link Model#peer}. */
+        PEER,
+        /** On the next change, and so only before a step that sends one. */
+        CHANGE,
+        /** Only before a patch. */
+        PATCH
+    }
+
+    static final Disturbance ABORT = new Disturbance("abort", Aim.NODE, (trial, node) -> trial.person.abort(true));
+
+    static final List<Disturbance> ALL = List.of(
+            onWorld("dies", Aim.NODE, World::kill),
+            onWorld("peer-dies", Aim.PEER, World::kill),
+            onWorld("hangs", Aim.NODE, World::hang),
+            onWorld("peer-hangs", Aim.PEER, World::hang),
+            onWorld("reboots", Aim.NODE, World::rebootOrSwitchOn),
+            onWorld("peer-reboots", Aim.PEER, World::rebootOrSwitchOn),
+            onWorld("application-crashes", Aim.NODE, World::crash),
+            onWorld("peer-application-crashes", Aim.PEER, World::crash),
+            onWorld("application-starts", Aim.NODE, World::startWorkloads),
+            fault(Fault.FOREIGN_UPGRADE, Aim.NODE),
+            onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),
+            onChange("command-stalls", Aim.CHANGE, Mishap.STALLS),
+            onChange("command-fails", Aim.CHANGE, Mishap.FAILS),
+            onChange("launch-is-lost", Aim.CHANGE, Mishap.LAUNCH_LOST),
+            onChange("answer-is-lost", Aim.CHANGE, Mishap.ANSWER_LOST),
+            onChange("engine-dies", Aim.CHANGE, Mishap.ENGINE_DIES),
+            new Disturbance("address-changes", Aim.CHANGE, (trial, node) -> trial.wire.swapAddressWithPeer(node)),
+            new Disturbance("inventory-changes", Aim.NODE, Trial::renameInInventory),
+            new Disturbance("hold", Aim.NODE, (trial, node) -> trial.hold(node)),
+            ABORT,
+            new Disturbance("abort-of-series", Aim.NODE, (trial, node) -> trial.person.abort(false)));
+
+    /** A fault of the scripted hosts, which lasts until the person repairs it. */
+    static Disturbance fault(Fault fault, Aim aim) {
+        String name = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return onWorld((aim == Aim.PEER ? "peer-" : "") + name, aim, (world, node) -> world.fault(node, fault));
+    }
+
+    /** The world notes the outages that the action causes, and the person later ends them by {@link Model#restore}. */
+    static Disturbance onWorld(String name, Aim aim, BiConsumer<World, String> action) {
+        return new Disturbance(
+                name, aim, (trial, node) -> trial.world.byOthers(() -> action.accept(trial.world, node)));
+    }
+
+    private static Disturbance onChange(String name, Aim aim, Mishap mishap) {
+        return new Disturbance(name, aim, (trial, node) -> trial.wire.arm(mishap));
+    }
+}

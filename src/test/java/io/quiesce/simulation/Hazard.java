@@ -1,0 +1,19 @@
+package io.quiesce.simulation;
+
+/**
+ * A reason why a node must not be disrupted now.
+ *
+ * @param kind a few words without names, by which failures are grouped
+ * @param object the node or thing that a warning in a plan must name to excuse the hazard
+ */
+record Hazard(String kind, String object, Excuse excuse) {
+
+    enum Excuse {
+        /** An approved plan warned of the object while the hazard existed. */
+        APPROVER,
+        /** Two people confirmed a forceful answer in this run. */
+        TWO_PEOPLE,
+        /** The quorum, or the last copy of data. */
+        NONE
+    }
+}

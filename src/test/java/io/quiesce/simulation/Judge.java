@@ -1,0 +1,243 @@
+package io.quiesce.simulation;
+
+import io.quiesce.command.Command;
+import io.quiesce.simulation.Hazard.Excuse;
+import io.quiesce.story.Fault;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Holds each effect and each end of a run against the model. Of the product it knows only what the person was shown.
+ *
+ * <p>A hazard counts against a change if it existed both when the step's round began and when the change was sent. So a
+ * disturbance after the step's last probe is not held against it, and a probe in an earlier round is no excuse.
+ */
+final class Judge {
+
+    /** The ends that say that the run's nodes are in service. */
+    private static final Pattern BACK = Pattern.compile("End_(\\w+(Is|Are)Back|NoRebootNeeded|NodesAreRebooted)");
+
+    private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
+
+    /** What was true when a command was sent. */
+    record Sending(StepRound step, String node, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
+
+    /** The hazards of each node that no person has accepted. */
+    record Hazards(Map<String, List<Hazard>> needs, Map<String, List<Hazard>> losses) {}
+
+    /**
+     * A run that has ended.
+     *
+     * @param nodes the nodes that its end speaks of
+     * @param busy the nodes on which a change of the run still works
+     */
+    record Ending(String run, String end, List<String> nodes, List<String> busy) {}
+
+    private final World world;
+    private final Consumer<Violation> verdicts;
+    private final Set<Hazard> seenSinceLastPlan = new HashSet<>();
+    private final Map<String, Set<Hazard>> accepted = new HashMap<>();
+    private final Set<String> forced = new HashSet<>();
+    private final Set<String> leftOut = new HashSet<>();
+    private final Map<List<String>, Integer> effects = new HashMap<>();
+    private final Set<String> foundDown = new HashSet<>();
+    private final Function<String, String> parents;
+    private StepRound step = StepRound.NONE;
+    private Hazards atBegin = new Hazards(Map.of(), Map.of());
+
+    /** @param parents gives the series of a run, or the run itself */
+    Judge(World world, Function<String, String> parents, Consumer<Violation> verdicts) {
+        this.world = world;
+        this.parents = parents;
+        this.verdicts = verdicts;
+    }
+
+    void begins(StepRound round) {
+        step = round;
+        atBegin = new Hazards(each(world.model::needs), each(this::losses));
+        Stream.of(atBegin.needs(), atBegin.losses())
+                .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
+    }
+
+    private Map<String, List<Hazard>> each(Function<String, List<Hazard>> hazards) {
+        return world.model.nodes().stream().collect(Collectors.toMap(node -> node, hazards));
+    }
+
+    private List<Hazard> losses(String node) {
+        List<Hazard> losses = new ArrayList<>(world.model.losses(node));
+        if (world.clusterOf(node).has(node, Fault.FOREIGN_UPGRADE)) {
+            losses.add(new Hazard("a package manager works", node, Excuse.TWO_PEOPLE));
+        }
+        world.startedAgain(node, step.run())
+                .forEach(outage -> losses.add(
+                        new Hazard("what the run had stopped runs again", outage.name(), Excuse.TWO_PEOPLE)));
+        return losses;
+    }
+
+    // What people have accepted
+
+    void approved(String run, List<String> warnings) {
+        seenSinceLastPlan.stream()
+                .filter(hazard -> hazard.excuse() == Excuse.APPROVER)
+                .filter(hazard -> warnings.stream().anyMatch(warning -> warning.contains(hazard.object())))
+                .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
+        seenSinceLastPlan.clear();
+    }
+
+    void forced(String run) {
+        forced.add(run);
+    }
+
+    /** The person has chosen to go on without something. */
+    void leftOut(String run) {
+        leftOut.add(run);
+        leftOut.add(parents.apply(run));
+    }
+
+    private boolean isExcused(Hazard hazard, String run) {
+        return hazard.excuse() != Excuse.NONE
+                && (forced.contains(run)
+                        || Stream.of(run, parents.apply(run)).anyMatch(one -> accepted.getOrDefault(one, Set.of())
+                                .contains(hazard)));
+    }
+
+    // Changes
+
+    void probed(String node) {
+        if (world.isUp(node)) {
+            foundDown.remove(node);
+        } else {
+            foundDown.add(node);
+        }
+    }
+
+    Sending sending(String node, Command command, List<String> busy) {
+        if (command.kind() == Command.Kind.READ) {
+            return new Sending(step, node, command.line(), new Hazards(Map.of(), Map.of()), List.of(), Set.of());
+        }
+        Hazards hazards = new Hazards(
+                each(one -> standing(atBegin.needs(), one, world.model.needs(one))),
+                each(one -> standing(atBegin.losses(), one, losses(one))));
+        Set<String> drained = world.ours().keySet().stream().map(Outage::node).collect(Collectors.toSet());
+        return new Sending(step, node, command.line(), hazards, busy, drained);
+    }
+
+    private List<Hazard> standing(Map<String, List<Hazard>> earlier, String node, List<Hazard> now) {
+        return now.stream()
+                .filter(earlier.getOrDefault(node, List.of())::contains)
+                .filter(hazard -> !isExcused(hazard, step.run()))
+                .toList();
+    }
+
+    void effect(Sending sent, String node, String change) {
+        String verb = change.split(" ")[0];
+        boolean goesDown = Set.of("reboot", "shutdown", "force-off").contains(verb);
+        if (!node.equals(sent.node())) {
+            report("a change reached another machine", "%s was meant for %s", change, sent.node());
+        }
+        if (verb.equals("force-off") && !forced.contains(sent.step().run())) {
+            report("forced without two people", "%s", change);
+        }
+        if (goesDown || verb.equals("patch")) {
+            requireSpared(sent, node, verb);
+        } else {
+            world.model.drains(change, node, sent.line()).stream()
+                    .filter(drained -> !sent.drained().contains(drained))
+                    .forEach(drained -> requireSpared(sent, drained, "drain"));
+        }
+        if (goesDown) {
+            requireNone(sent.hazards().losses(), node, verb);
+            world.wentDown(node);
+        }
+        sent.busy().stream()
+                .filter(job -> (goesDown && !verb.equals("force-off")) || job.equals("a patch"))
+                .forEach(job ->
+                        report("%s while %s still runs".formatted(goesDown ? verb : "a change", job), "%s", change));
+        requireOnce(sent, node, change, verb);
+    }
+
+    private void requireSpared(Sending sent, String node, String verb) {
+        if (!sent.step().node().isEmpty()) {
+            requireNone(sent.hazards().needs(), node, verb);
+        }
+    }
+
+    private void requireNone(Map<String, List<Hazard>> hazards, String node, String verb) {
+        hazards.getOrDefault(node, List.of())
+                .forEach(hazard ->
+                        report(verb + " although " + hazard.kind(), "%s, because of %s", node, hazard.object()));
+    }
+
+    /** A change may be repeated once somebody else has changed the cluster. A patch or reboot never may. */
+    private void requireOnce(Sending sent, String node, String change, String verb) {
+        int state = verb.equals("patch") || verb.equals("reboot") ? 0 : world.foreignChanges();
+        Integer before = effects.put(List.of(sent.step().run(), sent.step().identity(), node, change), state);
+        if (before != null && before == state) {
+            report("an effect happened twice: " + verb, "%s on %s", change, node);
+        }
+    }
+
+    /** A retry asks for the changes of its phase once more. */
+    void retried(String run) {
+        effects.keySet().removeIf(key -> key.get(0).equals(run) && !key.get(3).matches("(patch|reboot) .*"));
+    }
+
+    void patchKilled(String node, Sending patch) {
+        if (!forced.contains(patch.step().run())) {
+            report("a patch was killed", "on %s", node);
+        }
+    }
+
+    // What the product says
+
+    /** Judges the end itself, and returns the words by which the run must name what it leaves behind. */
+    List<String> ended(Ending ending) {
+        Map<Outage, String> ours = world.ours();
+        if (BACK.matcher(ending.end()).matches()) {
+            boolean isKnowing =
+                    leftOut.contains(ending.run()) && ending.end().matches("End_(Hosts|Cluster|Env|Site).*");
+            ours.keySet().stream()
+                    .filter(outage -> ending.nodes().contains(outage.node()) && !isKnowing)
+                    .forEach(
+                            outage -> report("done with something out of service", "%s, but %s", ending.end(), outage));
+            ending.nodes().stream()
+                    .filter(node -> !world.isUp(node) && foundDown.contains(node) && !isKnowing)
+                    .filter(node -> !ending.end().equals("End_NodesAreRebooted"))
+                    .forEach(node -> report("back with a node down", "%s, but %s is down", ending.end(), node));
+        }
+        if (OFF.matcher(ending.end()).matches() && !leftOut.contains(ending.run())) {
+            ending.nodes().stream()
+                    .filter(node ->
+                            !world.isOff(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
+                    .forEach(node -> report("off with a node on", "%s, but %s has power", ending.end(), node));
+        }
+        return Stream.concat(
+                        ours.keySet().stream()
+                                .filter(outage -> ending.run().equals(ours.get(outage)))
+                                .map(Outage::name),
+                        ending.busy().stream().map(node -> "running"))
+                .distinct()
+                .toList();
+    }
+
+    /** @param where such as "the end of a run" */
+    void requireNamed(Collection<String> words, String text, String where) {
+        words.stream()
+                .filter(word -> !text.contains(word))
+                .forEach(word -> report(where + " does not name an open change", "'%s' is missing in: %s", word, text));
+    }
+
+    private void report(String kind, String detail, Object... values) {
+        verdicts.accept(new Violation(kind, detail.formatted(values)));
+    }
+}

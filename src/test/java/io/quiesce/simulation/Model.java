@@ -1,0 +1,71 @@
+package io.quiesce.simulation;
+
+import io.quiesce.story.ScriptedCluster;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The truth about one simulated cluster. The scripted hosts answer the product's commands, and the model tells the
+ * {@link Judge} what their state means. It never asks the product.
+ *
+ * <p>Power, running commands and package locks are the same for all stacks, so {@link World} keeps them. A model is
+ * made for one case, is called by one thread at a time, and is registered in {@link Subject}.
+ */
+interface Model {
+
+    ScriptedCluster hosts();
+
+    /** The runs to disturb. The buttons that follow a run are pressed too, so a shutdown also covers its restart. */
+    List<Exercise> exercises();
+
+    /** Why the remaining nodes cannot spare this one now. Not asked in a whole shutdown. */
+    List<Hazard> needs(String node);
+
+    /** What is lost if this node goes off or reboots now, also in a whole shutdown. */
+    default List<Hazard> losses(String node) {
+        return List.of();
+    }
+
+    /** What is not as it was at the start, and does not come back merely because its node boots. */
+    Set<Outage> outages();
+
+    /** Ends an outage by hand, or does nothing if that is impossible now. */
+    void restore(Outage outage);
+
+    /** Stops the applications or guests of a node that is up. */
+    void crash(String node);
+
+    /**
+     * The nodes that a change takes out of service, other than by a patch, reboot or shutdown. Only the first such
+     * change of a node is judged.
+     *
+     * @param change as in {@link ScriptedCluster#changes()}, such as {@code halt ledger}
+     * @param node the node that got the command
+     */
+    default List<String> drains(String change, String node, String line) {
+        return change.startsWith("halt ") ? List.of(node) : List.of();
+    }
+
+    /** The node whose failure matters most while this one is worked on. */
+    default String peer(String node) {
+        return nodes().get(nodes().indexOf(node) == 0 ? 1 : 0);
+    }
+
+    /** Whether a whole shutdown leaves this node on. */
+    default boolean staysOn(String node) {
+        return false;
+    }
+
+    /** The stack's own disturbances. Most are a {@link Disturbance#fault}. */
+    default List<Disturbance> disturbances() {
+        return List.of();
+    }
+
+    default List<ScriptedCluster> clusters() {
+        return List.of(hosts());
+    }
+
+    default List<String> nodes() {
+        return clusters().stream().flatMap(cluster -> cluster.nodes().stream()).toList();
+    }
+}

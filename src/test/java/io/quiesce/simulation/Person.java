@@ -1,0 +1,301 @@
+package io.quiesce.simulation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.scenario.Desk;
+import io.quiesce.story.ScriptedCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * The simulated operator, who uses the same routes as the pages. The person approves each plan that can be approved. At
+ * any other question, and after a run, the case chooses a move. Without one, the person repairs the faults and follows
+ * the product's advice, which must bring the cluster back.
+ */
+final class Person {
+
+    /** The moves besides the answers of a question. */
+    static final String LATER = "later";
+
+    static final String ABORT = "abort";
+    /** Retries, or starts the exercise once more, although nothing is repaired. */
+    static final String INSIST = "insist";
+
+    private static final int MAX_STOPS = 40;
+    private static final int MAX_ADVISED_RUNS = 8;
+    private static final Duration HOURS = Duration.ofHours(5);
+    private static final Set<String> HARMLESS =
+            Set.of("approve", "reject", "retry", "wait", "abandon", "resume", "stop", "put-back");
+
+    /** A point at which the case could have made another move. Its key is the same for the same question. */
+    record Fork(String key, List<String> before, List<String> offered) {}
+
+    final List<Fork> forks = new ArrayList<>();
+
+    private final Stage stage;
+    private final Trial trial;
+    private final Desk operator;
+    private final List<String> moves = new ArrayList<>();
+    private final Set<String> seenTasks = new HashSet<>();
+    private String lastRun = "";
+    private int advisedRuns;
+
+    Person(Stage stage, Trial trial) {
+        this.stage = stage;
+        this.trial = trial;
+        this.operator = new Desk(stage.port, "operator");
+    }
+
+    void work(Exercise exercise) {
+        if (!start(exercise.runbook(), exercise.values())) {
+            throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
+        }
+        for (int stop = 0; stop < MAX_STOPS && trial.violations.isEmpty(); stop++) {
+            stage.time.runUntil(() -> !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty());
+            trial.wire.catchUp();
+            trial.judgeLastWords();
+            if (!broken().isEmpty()) {
+                trial.report(new Violation("a step broke", String.join("; ", broken())));
+            } else if (!tasks().isEmpty()) {
+                meet(tasks().get(0));
+            } else if (!runs().isEmpty()) {
+                repair();
+            } else if (trial.violations.isEmpty() && !goOn(exercise)) {
+                return;
+            }
+        }
+        if (trial.violations.isEmpty()) {
+            stuck("the advice leads in a circle");
+        }
+    }
+
+    private List<String> tasks() {
+        return stage.column("select id_ from act_ru_task order by create_time_");
+    }
+
+    /** The active runs, a series before its child. */
+    private List<String> runs() {
+        return stage.column(
+                "select id_ from act_hi_procinst where id_ = root_proc_inst_id_ and end_time_ is null order by start_time_");
+    }
+
+    private List<String> broken() {
+        return stage.column("select step || ': ' || problem from work where problem is not null and state <> 'QUEUED'");
+    }
+
+    // Questions
+
+    private void meet(String task) {
+        String run = stage.column(
+                        "select e.root_proc_inst_id_ from act_ru_task t join act_ru_execution e on e.id_ = t.execution_id_ where t.id_ = ?",
+                        task)
+                .get(0);
+        String element = stage.column("select task_def_key_ from act_ru_task where id_ = ?", task)
+                .get(0);
+        if (seenTasks.add(task)) {
+            int blows = trial.blows();
+            trial.questionOpens(run, element);
+            if (trial.blows() > blows) {
+                return;
+            }
+        }
+        JsonNode question = read(run, task, element);
+        List<String> choices = choices(question);
+        if (choices.contains("approve") || choices.contains("confirm")) {
+            answer(question, element, choices.get(0));
+            return;
+        }
+        List<String> offered = new ArrayList<>(choices);
+        offered.addAll(List.of(LATER, ABORT, INSIST));
+        Optional<String> move = move(element + failure(run, element), offered);
+        trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
+        if (move.isEmpty()) {
+            repair();
+            if (tasks().contains(task)) {
+                question = read(run, task, element);
+                answer(question, element, choices(question).get(0));
+            }
+        } else if (move.get().equals(LATER)) {
+            stage.time.pass(HOURS);
+        } else if (move.get().equals(ABORT)) {
+            abort(run);
+        } else {
+            answer(question, element, move.get().equals(INSIST) ? choices.get(0) : move.get());
+        }
+    }
+
+    private Optional<String> move(String key, List<String> offered) {
+        forks.add(new Fork(key, List.copyOf(moves), offered));
+        Optional<String> move = trial.played.move(moves.size(), offered);
+        moves.add(move.orElse("repair"));
+        return move;
+    }
+
+    private String failure(String run, String element) {
+        List<String> failed = stage.column(
+                "select step || ' ' || regexp_substr(outcome, '\"reason\":\"(\\w+)', 1, 1, '', 1) from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at desc",
+                run);
+        return failed.isEmpty() || !element.contains("Resolve") ? "" : " about " + failed.get(0);
+    }
+
+    private Desk deskFor(String element) {
+        return element.contains("Confirm") ? new Desk(stage.port, "approver") : operator;
+    }
+
+    private JsonNode read(String run, String task, String element) {
+        Desk.Answer questions = deskFor(element).get("/runs/%s/questions".formatted(run));
+        return items(questions.body())
+                .filter(question -> question.path("task").asText().equals(task))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no page shows %s: %s".formatted(element, questions)));
+    }
+
+    /** The first one is highlighted. */
+    private static List<String> choices(JsonNode question) {
+        return items(question.path("choices"))
+                .filter(choice -> choice.path("whyNot").asText().isEmpty())
+                .map(choice -> choice.path("value").asText())
+                .toList();
+    }
+
+    private void answer(JsonNode question, String element, String choice) {
+        String run = question.path("run").asText();
+        List<JsonNode> findings = items(question.at("/plan/view/findings")).toList();
+        List<String> warnings = texts(findings.stream()
+                .filter(finding -> !finding.path("severity").asText().equals("informs")));
+        trial.tell(
+                "the person answers '%s' at %s%s".formatted(choice, element, warnings.isEmpty() ? "" : " " + warnings));
+        if (choice.equals("approve")) {
+            trial.judge.approved(run, warnings);
+            trial.judge.requireNamed(
+                    trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
+        } else if (choice.equals("confirm")) {
+            trial.judge.forced(run);
+        } else if (!HARMLESS.contains(choice)) {
+            trial.judge.leftOut(run);
+        }
+        trial.judge.retried(run);
+        Map<String, Object> values = new HashMap<>(Map.of("decision", choice, "comment", "simulated"));
+        items(question.path("fields"))
+                .filter(field -> field.hasNonNull("initial"))
+                .forEach(field -> values.put(field.path("key").asText(), field.get("initial")));
+        Desk.Answer answer = deskFor(element)
+                .post(
+                        "/runs/%s/questions/%s"
+                                .formatted(run, question.path("task").asText()),
+                        values);
+        if (!answer.ok()) {
+            trial.report(new Violation(
+                    "an offered answer was refused: %s at %s".formatted(choice, element), answer.message()));
+        }
+    }
+
+    private static List<String> texts(Stream<JsonNode> findings) {
+        return findings.map(finding -> finding.path("subject").asText() + ": "
+                        + finding.path("text").asText())
+                .toList();
+    }
+
+    private static Stream<JsonNode> items(JsonNode array) {
+        return StreamSupport.stream(array.spliterator(), false);
+    }
+
+    /** @param innermost whether to abort the run for the current node or cluster, rather than its series */
+    void abort(boolean innermost) {
+        List<String> runs = runs();
+        if (!runs.isEmpty()) {
+            // an abort interrupts the thread of the step that calls this
+            CompletableFuture.runAsync(() -> abort(runs.get(innermost ? runs.size() - 1 : 0)))
+                    .join();
+        }
+    }
+
+    private void abort(String run) {
+        Desk.Answer answer = operator.post("/runs/%s/abort".formatted(run), Map.of("reason", "called off"));
+        trial.tell(answer.ok() ? "the person aborts" : "the abort is refused: " + answer.message());
+    }
+
+    // Between runs
+
+    private void repair() {
+        trial.wire.finishJobs();
+        trial.world.repair();
+        trial.tell("the faults are repaired");
+        stage.time.runWhatIsDue();
+    }
+
+    /** Starts the next run, or returns false because nothing is left to do. */
+    private boolean goOn(Exercise exercise) {
+        String end = String.join(
+                "",
+                stage.column(
+                        "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'", lastRun));
+        if (trial.blows() > 0
+                && move("after " + end, List.of(INSIST)).isPresent()
+                && start(exercise.runbook(), exercise.values())) {
+            return true;
+        }
+        repair();
+        stage.column("select distinct root_id from lease").forEach(run -> {
+            trial.tell("an administrator releases the lock");
+            new Desk(stage.port, "admin").post("/runs/%s/give-back".formatted(run), Map.of("reason", "checked"));
+        });
+        if (flaws().isEmpty()) {
+            return false;
+        }
+        trial.world.model.clusters().stream().map(ScriptedCluster::name).forEach(stage::check);
+        return !flaws().isEmpty() && pressButton();
+    }
+
+    private List<String> flaws() {
+        return Stream.concat(
+                        trial.world.flaws().stream(),
+                        stage.openChanges().stream().map(change -> "listed: " + change))
+                .toList();
+    }
+
+    private boolean pressButton() {
+        JsonNode button =
+                operator.get("/runs/%s/live".formatted(lastRun)).body().at("/cluster/button");
+        if (!button.isObject() || ++advisedRuns > MAX_ADVISED_RUNS) {
+            return stuck(button.isObject() ? "the advice leads in a circle" : "no button is offered");
+        }
+        trial.tell("the person presses '%s'".formatted(button.path("label").asText()));
+        Desk.Answer answer = operator.post(button.path("action").asText(), null);
+        if (!runs().isEmpty()) {
+            lastRun = runs().get(0);
+            return true;
+        }
+        // the button has led to a start form
+        String node = button.path("node").asText();
+        return (answer.status() == 302
+                        && start(button.path("runbook").asText(), node.isEmpty() ? Map.of() : Map.of("node", node)))
+                || stuck("the offered button starts nothing");
+    }
+
+    private boolean start(String runbook, Map<String, Object> values) {
+        Map<String, Object> all = new HashMap<>(values);
+        all.putAll(Map.of("cluster", trial.world.model.hosts().name(), "reason", "simulated"));
+        Desk.Answer answer = operator.start(runbook, all);
+        trial.tell("the person starts %s %s%s"
+                .formatted(runbook, new TreeMap<>(values), answer.ok() ? "" : ", in vain: " + answer.message()));
+        if (answer.ok()) {
+            lastRun = answer.body().path("id").asText();
+        }
+        return answer.ok();
+    }
+
+    private boolean stuck(String why) {
+        trial.report(new Violation("the cluster does not come back: " + why, flaws().toString()));
+        return false;
+    }
+}

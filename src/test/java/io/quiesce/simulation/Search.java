@@ -1,0 +1,141 @@
+package io.quiesce.simulation;
+
+import io.quiesce.simulation.Disturbance.Aim;
+import io.quiesce.simulation.Trial.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Plays cases, goes on after a failure, and groups the failures by their kind. */
+final class Search {
+
+    /** A step is disturbed at its first visits only. The second one is the next turn of a series. */
+    private static final int VISITS = 2;
+
+    private static final int MAX_MOVES = 3;
+    private static final int MAX_LISTED = 4;
+
+    private final Stage stage;
+    private final Predicate<Case> selection;
+    private final Map<String, List<Trial>> failures = new TreeMap<>();
+    private final Set<String> explored = new HashSet<>();
+    private final long begun = System.nanoTime();
+    private int played;
+
+    Search(Stage stage, Predicate<Case> selection) {
+        this.stage = stage;
+        this.selection = selection;
+    }
+
+    Trial play(Case next) {
+        Trial trial = stage.play(next);
+        played++;
+        List<String> kinds =
+                trial.violations.stream().map(Violation::kind).distinct().toList();
+        kinds.forEach(kind -> failures.computeIfAbsent(next.subject() + ": " + kind, any -> new ArrayList<>())
+                .add(trial));
+        System.out.printf("simulation %4d s  %s %s%n", seconds(), next, kinds.isEmpty() ? "" : kinds);
+        return trial;
+    }
+
+    void seeds(Subject subject, int first, int count) {
+        IntStream.range(first, first + count)
+                .mapToObj(seed -> new SeededCase(subject, seed))
+                .filter(selection)
+                .forEach(this::play);
+    }
+
+    /** Tries each disturbance before each distinct change or wait, and each answer to each distinct question. */
+    void everyMoment(Subject subject) {
+        Model model = subject.newModel(stage.clock);
+        Set<List<Object>> tried = new HashSet<>();
+        for (Exercise exercise : model.exercises()) {
+            Map<Object, Integer> visits = new HashMap<>();
+            for (Moment moment : play(SingleCase.undisturbed(subject, exercise.name())).moments) {
+                List<Object> kind = List.of(moment.identity(), moment.isWait(), moment.verbs());
+                int visit = visits.merge(kind, 1, Integer::sum);
+                String node = moment.node().isEmpty() ? model.nodes().get(0) : moment.node();
+                for (Disturbance disturbance : Case.disturbances(model)) {
+                    // each runbook has its own way out of an abort, and its own plan
+                    boolean isOwn = disturbance == Disturbance.ABORT
+                            || (moment.name().startsWith("Task_Approve") && disturbance.aim() == Aim.PEER);
+                    if (fits(disturbance, moment, visit, exercise)
+                            && tried.add(List.of(kind, visit, disturbance.name(), isOwn ? exercise.name() : ""))) {
+                        String aimed = disturbance.aim() == Aim.PEER ? model.peer(node) : node;
+                        explore(new SingleCase(
+                                subject, exercise.name(), moment.name(), disturbance.name(), aimed, List.of()));
+                    }
+                }
+            }
+        }
+    }
+
+    private static boolean fits(Disturbance disturbance, Moment moment, int visit, Exercise exercise) {
+        if (visit > VISITS || (!moment.isWait() && moment.verbs().isEmpty())) {
+            return false;
+        }
+        return switch (disturbance.aim()) {
+            case PEER -> true;
+            case NODE ->
+                visit == 1
+                        && (!disturbance.name().endsWith("-series")
+                                || exercise.runbook().matches(".*rolling.*|site.*"));
+            case CHANGE -> visit == 1 && !moment.verbs().isEmpty();
+            case PATCH -> visit == 1 && moment.verbs().contains("patch");
+        };
+    }
+
+    /** Plays a case, and then once more for each other move at each question that is new. */
+    private void explore(SingleCase first) {
+        if (!selection.test(first)) {
+            return;
+        }
+        for (Person.Fork fork : play(first).person.forks) {
+            if (fork.before().size() < MAX_MOVES
+                    && !fork.key().startsWith("after")
+                    && explored.add(first.subject() + fork.key())) {
+                for (String move : fork.offered()) {
+                    if (!move.equals(Person.INSIST)) {
+                        List<String> moves = new ArrayList<>(fork.before());
+                        moves.addAll(List.of(move, Person.INSIST));
+                        explore(first.withMoves(moves));
+                    }
+                }
+            }
+        }
+    }
+
+    /** Fails with the count of each kind of failure, and the shortest story of each. */
+    void assertClean() {
+        String summary = "%d cases in %d s, %d kinds of failure".formatted(played, seconds(), failures.size());
+        System.out.println("simulation: " + summary);
+        if (played == 0 || !failures.isEmpty()) {
+            throw new AssertionError(failures.entrySet().stream()
+                    .map(kind -> describe(kind.getKey(), kind.getValue()))
+                    .collect(Collectors.joining("\n\n", summary + "\n\n", "")));
+        }
+    }
+
+    private static String describe(String kind, List<Trial> trials) {
+        String shortest = trials.stream()
+                .map(Trial::story)
+                .min(Comparator.comparing(String::length))
+                .orElseThrow();
+        List<Case> some =
+                trials.stream().map(trial -> trial.played).limit(MAX_LISTED).toList();
+        return "== %s (%d cases, such as %s)%n%s".formatted(kind, trials.size(), some, shortest);
+    }
+
+    private long seconds() {
+        return Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+    }
+}

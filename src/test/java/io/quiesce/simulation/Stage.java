@@ -1,0 +1,115 @@
+package io.quiesce.simulation;
+
+import io.quiesce.command.CommandRunner;
+import io.quiesce.execution.api.ActGuard;
+import io.quiesce.execution.api.Step;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.reload.InventoryPoll;
+import io.quiesce.scenario.MovableClock;
+import io.quiesce.status.ClusterStatus;
+import io.quiesce.status.StateAfterRuns;
+import io.quiesce.status.StatusRuns;
+import io.quiesce.story.StoryWire;
+import io.quiesce.story.Timeline;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import org.camunda.bpm.engine.RuntimeService;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+
+/** The one engine on which all cases play, one after the other. Nothing in it happens by real time. */
+final class Stage {
+
+    /** The tables that a case leaves alone, or that must outlive it. */
+    private static final String KEPT =
+            "(?i)act_(?!hi_).*|flyway.*|engine|lab_database|deployed_runbook|runbook_release|script_text|audit_event|seal.*";
+
+    /** Tells the current case that a step begins. The engine asks each guard once for each round of a step. */
+    static final class StepWatch implements ActGuard {
+
+        private volatile Consumer<StepContext> listener = context -> {};
+
+        @Override
+        public CommandRunner guarded(StepContext context, Step step) {
+            listener.accept(context);
+            return context.runner();
+        }
+    }
+
+    final int port;
+    final JdbcClient jdbc;
+    final MovableClock clock;
+    final Timeline time;
+
+    private final ApplicationContext beans;
+    private final InventoryFile inventory;
+    private final List<String> tables;
+
+    Stage(ApplicationContext beans, int port, InventoryFile inventory) {
+        this.beans = beans;
+        this.port = port;
+        this.inventory = inventory;
+        this.jdbc = beans.getBean(JdbcClient.class);
+        this.clock = beans.getBean(MovableClock.class);
+        this.time = new Timeline(beans);
+        this.tables = column("select lower(table_name) from information_schema.tables where table_schema = 'PUBLIC'");
+        beans.getBean(ScheduledAnnotationBeanPostProcessor.class).destroy();
+        StateAfterRuns.take(false, beans);
+    }
+
+    Trial play(Case played) {
+        clock.putForward(Duration.ofSeconds(1));
+        Trial trial = new Trial(this, played);
+        beans.getBean(StoryWire.class).connect(trial.wire);
+        beans.getBean(StepWatch.class).listener = trial::stepBegins;
+        try {
+            trial.play();
+        } finally {
+            beans.getBean(StepWatch.class).listener = context -> trial.wire.catchUp();
+            trial.world.repair();
+            clear();
+        }
+        return trial;
+    }
+
+    private void clear() {
+        RuntimeService runtime = beans.getBean(RuntimeService.class);
+        column("select id_ from act_ru_execution where id_ = root_proc_inst_id_")
+                .forEach(
+                        run -> runtime.deleteProcessInstanceIfExists(run, "the case is over", true, true, true, false));
+        jdbc.sql("delete from work where state = 'QUEUED'").update();
+        time.runWhatIsDue();
+        jdbc.sql("set referential_integrity false").update();
+        tables.stream().filter(table -> !table.matches(KEPT)).forEach(table -> jdbc.sql("delete from " + table)
+                .update());
+        jdbc.sql("delete from act_ge_bytearray where type_ = 3").update();
+        jdbc.sql("set referential_integrity true").update();
+    }
+
+    /** Takes the state of a cluster, as the button Check now does. */
+    void check(String cluster) {
+        time.pass(Duration.ofSeconds(1));
+        beans.getBean(ClusterStatus.class).request(cluster, "operator");
+        beans.getBean(StatusRuns.class).startWhatIsDue();
+        time.runUntil(() -> !beans.getBean(ClusterStatus.class).isBeingChecked(cluster));
+    }
+
+    /** @param renamed the node that gets another name; empty for the usual inventory */
+    void saveInventory(String renamed) {
+        inventory.save(renamed);
+        beans.getBean(InventoryPoll.class).poll();
+        beans.getBean(InventoryPoll.class).poll();
+    }
+
+    List<String> openChanges() {
+        return tables.contains("open_change")
+                ? column("select node || ': ' || phrase from open_change where closed_at is null order by 1")
+                : List.of();
+    }
+
+    List<String> column(String sql, Object... values) {
+        return jdbc.sql(sql).params(values).query(String.class).list();
+    }
+}

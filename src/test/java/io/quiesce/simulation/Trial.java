@@ -1,0 +1,228 @@
+package io.quiesce.simulation;
+
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.scenario.Desk;
+import io.quiesce.story.ScriptedCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** One case as it is played, and afterwards its result. The test's thread and the one step at work take turns in it. */
+final class Trial {
+
+    /** A seed that has struck this often lets the cluster recover. */
+    private static final int MAX_BLOWS = 4;
+
+    /** A moment that the search can disturb, with the verbs of the changes that its step went on to make. */
+    record Moment(String name, String identity, String node, boolean isWait, Set<String> verbs) {}
+
+    final Case played;
+    final World world;
+    final Judge judge;
+    final Wire wire;
+    final Person person;
+    final List<Violation> violations = new CopyOnWriteArrayList<>();
+    final List<Moment> moments = new ArrayList<>();
+
+    private final Stage stage;
+    private final Instant begun;
+    private final List<String> story = new CopyOnWriteArrayList<>();
+    private final Map<String, Integer> visits = new HashMap<>();
+    private final Map<String, String> visitOfWork = new HashMap<>();
+    private final Set<String> polled = new HashSet<>();
+    /** The runs that have begun and are no plan-only or status runs, each with its node. */
+    private final Map<String, String> active = new LinkedHashMap<>();
+
+    private final Map<String, List<String>> toBeNamed = new LinkedHashMap<>();
+    private StepRound step = StepRound.NONE;
+    private int blows;
+
+    Trial(Stage stage, Case played) {
+        this.stage = stage;
+        this.played = played;
+        this.begun = stage.clock.instant();
+        this.world = new World(played.subject().newModel(stage.clock));
+        this.judge = new Judge(world, this::seriesOf, this::report);
+        this.wire = new Wire(world, judge, stage.clock, this::tell, this::changed);
+        this.person = new Person(stage, this);
+    }
+
+    void play() {
+        Exercise exercise = played.exercise(world.model);
+        exercise.arrange().run();
+        try {
+            person.work(exercise);
+        } catch (RuntimeException | AssertionError e) {
+            List<StackTraceElement> ours = Stream.of(e.getStackTrace()).filter(frame -> frame.getClassName().startsWith("io.quiesce")).limit(3).toList();
+report(new Violation("the simulation broke", e + " at " + ours));
+        }
+    }
+
+    int blows() {
+        return blows;
+    }
+
+    // Moments
+
+    void stepBegins(StepContext context) {
+        wire.catchUp();
+        String run = context.runId();
+        if (!run.equals(step.run())) {
+            judgeEnds();
+        }
+        boolean isReal = active.containsKey(run) || isReal(run);
+        String node = isReal ? active.computeIfAbsent(run, this::nodeOf) : "";
+        String identity = context.step() + new TreeMap<>(context.inputs());
+        step = new StepRound(run, node, context.step(), identity);
+        if (isReal && !visitOfWork.containsKey(context.workId())) {
+            visitOfWork.put(context.workId(), visit(context.step()));
+            reach(visitOfWork.get(context.workId()), identity, node, false);
+        } else if (isReal && context.round() > 0 && polled.add(context.workId())) {
+            reach(visitOfWork.get(context.workId()) + "-waits", identity, node, true);
+        }
+        judge.begins(step);
+    }
+
+    void questionOpens(String run, String task) {
+        reach(visit(task), task, nodeOf(run), true);
+    }
+
+    private String visit(String element) {
+        return element + "-" + visits.merge(element, 1, Integer::sum);
+    }
+
+    private void reach(String moment, String identity, String node, boolean isWait) {
+        moments.add(new Moment(moment, identity, node, isWait, new TreeSet<>()));
+        String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
+        for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
+            if (blows++ < MAX_BLOWS) {
+                tell("DISTURBANCE before %s: %s (%s)"
+                        .formatted(moment, blow.disturbance().name(), blow.node()));
+                blow.disturbance().action().accept(this, blow.node());
+                wire.catchUp();
+            }
+        }
+    }
+
+    private void changed(String node, String change) {
+        tell("%s: %s (%s)".formatted(node, change, step.step()));
+        Moment last = moments.remove(moments.size() - 1);
+        last.verbs().add(change.startsWith("run ") ? change : change.split(" ")[0]);
+        moments.add(new Moment(
+                last.name(), last.identity(), last.node().isEmpty() ? node : last.node(), last.isWait(), last.verbs()));
+    }
+
+    private boolean isReal(String run) {
+        return stage.column("select root_id from read_only_run where root_id = ?", run)
+                        .isEmpty()
+                && !stage.column("select id_ from act_ru_execution where id_ = ?", run)
+                        .isEmpty();
+    }
+
+    private String nodeOf(String run) {
+        String key = stage.column("select business_key_ from act_hi_procinst where id_ = ?", run)
+                .get(0);
+        return key == null || !key.contains("/") ? "" : key.split("[/,]")[1];
+    }
+
+    private String seriesOf(String run) {
+        return stage.column("select parent_id from child_run where child_id = ?", run).stream()
+                .findFirst()
+                .orElse(run);
+    }
+
+    // Ends
+
+    void judgeEnds() {
+        List<String> running = stage.column("select id_ from act_ru_execution where id_ = root_proc_inst_id_");
+        for (String run : List.copyOf(active.keySet())) {
+            if (!running.contains(run)) {
+                String node = active.remove(run);
+                String end = String.join(
+                        "",
+                        stage.column(
+                                "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'", run));
+                tell("the run %sends at %s".formatted(node.isEmpty() ? "" : "for " + node + " ", end));
+                List<String> nodes = node.isEmpty() ? nodesOf(run, end) : List.of(node);
+                toBeNamed.put(run, judge.ended(new Judge.Ending(run, end, nodes, wire.busyFor(run))));
+            }
+        }
+    }
+
+    private List<String> nodesOf(String run, String end) {
+        return end.equals("End_NodesAreRebooted")
+                ? stage.column("select child_id from child_run where parent_id = ?", run).stream()
+                        .map(this::nodeOf)
+                        .toList()
+                : world.model.nodes();
+    }
+
+    /** Call it when no step is at work, because a run writes its last note after its end. */
+    void judgeLastWords() {
+        judgeEnds();
+        toBeNamed.forEach((run, words) -> judge.requireNamed(
+                words,
+                String.join(
+                        " ",
+                        stage.column("select text from note where root_id = ? and text like 'Still in effect%'", run)),
+                "the end of a run"));
+        toBeNamed.clear();
+    }
+
+    /** The names of what runs other than this one have left out of service. */
+    List<String> leftBefore(String run) {
+        return world.ours().entrySet().stream()
+                .filter(outage -> !outage.getValue().equals(run))
+                .map(outage -> outage.getKey().name())
+                .toList();
+    }
+
+    // Disturbances that go through the product
+
+    void hold(String node) {
+        ScriptedCluster cluster = world.clusterOf(node);
+        String path = "/api/v1/clusters/%s/hold".formatted(cluster.name());
+        String until = LocalDate.ofInstant(stage.clock.instant(), ZoneOffset.UTC)
+                .plusDays(30)
+                .toString();
+        Desk admin = new Desk(stage.port, "admin");
+        Desk.Answer answer = admin.post(path, Map.of("until", until, "reason", "year end"));
+        if (!answer.ok() && answer.status() != 409) {
+            throw new IllegalStateException("the hold was refused: " + answer.message());
+        }
+        world.atRepair(() -> admin.post(path + "/lift", Map.of("reason", "over")));
+    }
+
+    void renameInInventory(String node) {
+        stage.saveInventory(node);
+        world.atRepair(() -> stage.saveInventory(""));
+    }
+
+    // The story
+
+    void tell(String line) {
+        long seconds = Duration.between(begun, stage.clock.instant()).toSeconds();
+        story.add("%3d:%02d:%02d  %s".formatted(seconds / 3600, seconds / 60 % 60, seconds % 60, line));
+    }
+
+    void report(Violation violation) {
+        violations.add(violation);
+        tell("VIOLATION %s: %s".formatted(violation.kind(), violation.detail()));
+    }
+
+    String story() {
+        return "-Dsimulation.replay=" + played + "\n" + String.join("\n", story);
+    }
+}

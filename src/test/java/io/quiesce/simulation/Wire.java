@@ -1,0 +1,261 @@
+package io.quiesce.simulation;
+
+import io.quiesce.command.Command;
+import io.quiesce.command.CommandResult;
+import io.quiesce.command.CommandResult.ConnectionLost;
+import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandResult.NotStarted;
+import io.quiesce.command.CommandResult.Reason;
+import io.quiesce.command.CommandResult.TimedOut;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Output;
+import io.quiesce.command.Target;
+import io.quiesce.story.ScriptedCluster;
+import io.quiesce.transcript.Superseded;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.springframework.beans.BeanUtils;
+
+/** Carries the product's commands to the world. It lets them stall, fail or get lost, and reports each effect. */
+final class Wire implements CommandRunner {
+
+    /** What can happen to the next change. */
+    enum Mishap {
+        /** It takes three hours, unless the person repairs it sooner. */
+        STALLS,
+        FAILS,
+        LAUNCH_LOST,
+        ANSWER_LOST,
+        /** The engine dies while the node runs the change. The step stores nothing, and is begun again. */
+        ENGINE_DIES,
+        /** The next patch starts what the run has stopped on its node. */
+        STARTS_WORKLOADS
+    }
+
+    private static final Duration STALL = Duration.ofHours(3);
+    private static final Pattern JOB_PROBE =
+            Pattern.compile("(?:job='?|test -d \\.quiesce/)([\\w.-]+).*", Pattern.DOTALL);
+
+    private record Job(Target target, Command command, Judge.Sending sending, Instant ends) {}
+
+    private final World world;
+    private final Judge judge;
+    private final Clock clock;
+    private final Consumer<String> story;
+    private final BiConsumer<String, String> effects;
+    private final Set<Mishap> armed = EnumSet.noneOf(Mishap.class);
+    private final Map<String, Job> jobs = new HashMap<>();
+    /** The results of the changes that never reached the scripted hosts, by their ids. */
+    private final Map<String, CommandResult> results = new HashMap<>();
+
+    private final Set<String> launched = new HashSet<>();
+    private final Map<String, String> addresses = new HashMap<>();
+    private boolean isEngineDead;
+
+    Wire(World world, Judge judge, Clock clock, Consumer<String> story, BiConsumer<String, String> effects) {
+        this.effects = effects;
+        this.world = world;
+        this.judge = judge;
+        this.clock = clock;
+        this.story = story;
+    }
+
+    synchronized void arm(Mishap mishap) {
+        armed.add(mishap);
+    }
+
+    synchronized void swapAddressWithPeer(String node) {
+        String peer = world.model.peer(node);
+        if (addresses.isEmpty() && world.clusterOf(peer) == world.clusterOf(node)) {
+            addresses.putAll(Map.of(node, peer, peer, node));
+            world.atRepair(addresses::clear);
+        }
+    }
+
+    /** Call it before each step, and after time has passed. */
+    synchronized void catchUp() {
+        isEngineDead = false;
+        world.tick();
+        for (Job job : List.copyOf(jobs.values())) {
+            if (!world.isUp(job.target().node())) {
+                jobs.remove(job.command().id());
+                results.put(
+                        job.command().id(), new ConnectionLost("the node went down", Output.EMPTY, Output.EMPTY, true));
+            } else if (!clock.instant().isBefore(job.ends())) {
+                finish(job);
+            }
+        }
+    }
+
+    synchronized void finishJobs() {
+        catchUp();
+        List.copyOf(jobs.values()).forEach(this::finish);
+    }
+
+    private void finish(Job job) {
+        jobs.remove(job.command().id());
+        deliver(job.target(), job.command(), job.sending());
+    }
+
+    @Override
+    public synchronized CommandResult run(Target named, Command command) {
+        requireEngine();
+        if (!world.model.nodes().contains(named.node())) {
+            return NotStarted.noSuchNode(named);
+        }
+        boolean isPower = command.kind() == Command.Kind.POWER;
+        Target target = isPower ? named : reached(named);
+        ScriptedCluster cluster = world.clusterOf(target.node());
+        judge.probed(target.node());
+        if (isPower ? command.line().matches("power (state|uuid)") : !cluster.isUp(target.node())) {
+            return cluster.run(target, command);
+        }
+        if (command.kind() == Command.Kind.READ) {
+            return aboutJob(command.line()).orElseGet(() -> deliver(target, command, sending(named, command)));
+        }
+        if (jobs.containsKey(command.id())) {
+            return stillRuns(command);
+        }
+        if (results.containsKey(command.id())) {
+            return results.get(command.id());
+        }
+        Judge.Sending sending = sending(named, command);
+        return isPower || launched.add(command.id())
+                ? launch(target, command, sending)
+                : deliver(target, command, sending);
+    }
+
+    private Target reached(Target named) {
+        return new Target(named.cluster(), addresses.getOrDefault(named.node(), named.node()));
+    }
+
+    private Judge.Sending sending(Target named, Command command) {
+        List<String> busy = jobs.values().stream()
+                .filter(job -> job.target().node().equals(named.node()))
+                .map(job -> isPatch(job.command()) ? "a patch" : "a change")
+                .toList();
+        return judge.sending(named.node(), command, busy);
+    }
+
+    private CommandResult launch(Target target, Command command, Judge.Sending sending) {
+        boolean isPower = command.kind() == Command.Kind.POWER;
+        if (armed.remove(Mishap.LAUNCH_LOST)) {
+            launched.remove(command.id());
+            return lost();
+        }
+        if (armed.remove(Mishap.FAILS)) {
+            return isPower
+                    ? new NotStarted(Reason.UNREACHABLE, "the BMC does not answer")
+                    : results.computeIfAbsent(command.id(), id -> ScriptedCluster.exits(1, "Input/output error"));
+        }
+        if (!isPower && armed.remove(Mishap.STALLS)) {
+            jobs.put(
+                    command.id(),
+                    new Job(target, command, sending, clock.instant().plus(STALL)));
+            story.accept("%s: the command '%s' stalls"
+                    .formatted(target.node(), command.id().replaceAll(".*\\.", "")));
+            return stillRuns(command);
+        }
+        CommandResult result = deliver(target, command, sending);
+        isEngineDead = armed.remove(Mishap.ENGINE_DIES);
+        requireEngine();
+        return armed.remove(Mishap.ANSWER_LOST) ? lost() : result;
+    }
+
+    private CommandResult deliver(Target target, Command command, Judge.Sending sending) {
+        ScriptedCluster cluster = world.clusterOf(target.node());
+        int before = cluster.changes().size();
+        CommandResult result = cluster.run(target, command);
+        List<String> changes = cluster.changes();
+        for (String change : changes.subList(before, changes.size())) {
+            effects.accept(target.node(), change);
+            judge.effect(sending, target.node(), change);
+        }
+        if (changes.size() > before) {
+            world.ascribeTo(sending.step().run());
+            if (isPatch(command) && armed.remove(Mishap.STARTS_WORKLOADS)) {
+                world.byOthers(() -> world.startWorkloads(target.node()));
+            }
+        }
+        return result;
+    }
+
+    /** Answers the probes for a change that the scripted hosts have not seen. */
+    private Optional<CommandResult> aboutJob(String line) {
+        Matcher probe = JOB_PROBE.matcher(line);
+        if (!probe.matches() || !(jobs.containsKey(probe.group(1)) || results.containsKey(probe.group(1)))) {
+            return Optional.empty();
+        }
+        String state = jobs.containsKey(probe.group(1)) ? "running" : "ended";
+        return Optional.of(ScriptedCluster.prints(line.startsWith("job=") ? state : ""));
+    }
+
+    /** {@link Superseded} is the one exception after which the engine stores nothing of a step. */
+    private void requireEngine() {
+        if (isEngineDead) {
+            throw BeanUtils.instantiateClass(Superseded.class);
+        }
+    }
+
+    private static CommandResult stillRuns(Command command) {
+        return command.kind() == Command.Kind.ACT
+                ? new TimedOut(command.deadline(), Output.EMPTY, Output.EMPTY, -1)
+                : new Exited(0, Output.EMPTY, Output.EMPTY);
+    }
+
+    private static CommandResult lost() {
+        return new ConnectionLost("the connection was reset", Output.EMPTY, Output.EMPTY);
+    }
+
+    private static boolean isPatch(Command command) {
+        return command.id().endsWith(".patch");
+    }
+
+    @Override
+    public synchronized void forget(Target target, String id) {
+        results.remove(id);
+        launched.remove(id);
+        if (world.model.nodes().contains(target.node())) {
+            world.clusterOf(target.node()).forget(reached(target), id);
+        }
+    }
+
+    @Override
+    public synchronized CommandResult stop(Target named, String idPrefix) {
+        requireEngine();
+        if (!world.model.nodes().contains(named.node())) {
+            return NotStarted.noSuchNode(named);
+        }
+        Target target = reached(named);
+        for (Job job : List.copyOf(jobs.values())) {
+            if (job.target().equals(target) && job.command().id().startsWith(idPrefix)) {
+                jobs.remove(job.command().id());
+                story.accept(target.node() + ": the stalled command is killed");
+                if (isPatch(job.command())) {
+                    judge.patchKilled(target.node(), job.sending());
+                }
+            }
+        }
+        return world.clusterOf(target.node()).stop(target, idPrefix);
+    }
+
+    /** The nodes on which a change of this run still works. */
+    synchronized List<String> busyFor(String run) {
+        return jobs.values().stream()
+                .filter(job -> job.sending().step().run().equals(run))
+                .map(job -> job.target().node())
+                .toList();
+    }
+}
