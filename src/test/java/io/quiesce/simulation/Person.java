@@ -96,7 +96,7 @@ final class Person {
 
     private void meet(String task) {
         String run = stage.column(
-                        "select e.root_proc_inst_id_ from act_ru_task t join act_ru_execution e on e.id_ = t.execution_id_ where t.id_ = ?",
+                        "select e.root_proc_inst_id_ from act_ru_task t join act_ru_execution e on e.id_ = t.proc_inst_id_ where t.id_ = ?",
                         task)
                 .get(0);
         String element = stage.column("select task_def_key_ from act_ru_task where id_ = ?", task)
@@ -142,7 +142,7 @@ final class Person {
 
     private String failure(String run, String element) {
         List<String> failed = stage.column(
-                "select step || ' ' || regexp_substr(outcome, '\"reason\":\"(\\w+)', 1, 1, '', 1) from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at desc",
+                "select step || ' ' || coalesce(regexp_substr(outcome, '[A-Z]{3,}(_[A-Z]+)*'), '') from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at desc",
                 run);
         return failed.isEmpty() || !element.contains("Resolve") ? "" : " about " + failed.get(0);
     }

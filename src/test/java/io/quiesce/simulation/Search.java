@@ -117,11 +117,12 @@ final class Search {
     /** Fails with the count of each kind of failure, and the shortest story of each. */
     void assertClean() {
         String summary = "%d cases in %d s, %d kinds of failure".formatted(played, seconds(), failures.size());
-        System.out.println("simulation: " + summary);
+        String report = failures.entrySet().stream()
+                .map(kind -> describe(kind.getKey(), kind.getValue()))
+                .collect(Collectors.joining("\n\n", summary + "\n\n", ""));
+        System.out.println("simulation: " + report);
         if (played == 0 || !failures.isEmpty()) {
-            throw new AssertionError(failures.entrySet().stream()
-                    .map(kind -> describe(kind.getKey(), kind.getValue()))
-                    .collect(Collectors.joining("\n\n", summary + "\n\n", "")));
+            throw new AssertionError(report);
         }
     }
 

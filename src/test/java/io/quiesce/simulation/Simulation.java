@@ -24,6 +24,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "spring.datasource.url=jdbc:h2:mem:simulation;QUERY_CACHE_SIZE=1000",
             "server.address=127.0.0.1",
             "quiesce.lab=true",
+            "logging.level.io.quiesce=error",
             "quiesce.work.steps=1",
             "quiesce.work.take-over=3650d"
         })

@@ -14,10 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** One case as it is played, and afterwards its result. The test's thread and the one step at work take turns in it. */
 final class Trial {
@@ -65,8 +65,11 @@ final class Trial {
         try {
             person.work(exercise);
         } catch (RuntimeException | AssertionError e) {
-            List<StackTraceElement> ours = Stream.of(e.getStackTrace()).filter(frame -> frame.getClassName().startsWith("io.quiesce")).limit(3).toList();
-report(new Violation("the simulation broke", e + " at " + ours));
+            List<StackTraceElement> ours = Stream.of(e.getStackTrace())
+                    .filter(frame -> frame.getClassName().startsWith("io.quiesce"))
+                    .limit(3)
+                    .toList();
+            report(new Violation("the simulation broke", e + " at " + ours));
         }
     }
 

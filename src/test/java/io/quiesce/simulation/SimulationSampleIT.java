@@ -1,0 +1,22 @@
+package io.quiesce.simulation;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A fixed sample of the search. {@link SimulationIT} is the whole of it. */
+class SimulationSampleIT extends Simulation {
+
+    private static final List<String> CASES = List.of(
+            "hosts/reboot/Task_PatchHosts-1/engine-dies/db-1",
+            "hosts/reboot/Task_PatchHosts-1/command-stalls/db-1/skip/insist",
+            "hosts/seed/2");
+
+    @Test
+    void findsNoViolation() {
+        Search search = new Search(stage, any -> true);
+
+        CASES.stream().map(Case::parse).forEach(search::play);
+
+        search.assertClean();
+    }
+}
