@@ -293,12 +293,16 @@ class ProcessModelTest {
         });
         assertThat(boundaries(ErrorEventDefinition.class)).allSatisfy(boundary -> {
             assertThat(boundary.cancelActivity()).isTrue();
-            assertThat(boundary.getOutgoing()).singleElement().satisfies(flow -> assertThat(
-                            flow.getTarget().getId())
+            FlowNode target = boundary.getSucceedingNodes().singleResult();
+            // a request for force that is refused returns to the question
+            FlowNode next = target.getId().equals("Gateway_AskJoin")
+                    ? target.getSucceedingNodes().singleResult()
+                    : target;
+            assertThat(next.getId())
                     .isEqualTo(
                             boundary.getAttachedTo().getId().equals("Task_RenewOldPlan")
                                     ? "Gateway_PlanAgainJoin"
-                                    : "Task_ResolveFailure"));
+                                    : "Task_ResolveFailure");
         });
     }
 

@@ -25,6 +25,10 @@ public record RunDetail(
         @Schema(description = "The series that has started this run.") @Nullable String partOf,
         @Schema(description = "What has broken, if the run is stuck.") List<String> incidents,
         @Schema(description = "What people must know before the next step.") List<String> warnings,
+        @Schema(
+                        description =
+                                "What Quiesce has changed on the cluster and not put back. Empty while the run is at work.")
+                List<OpenChange> openChanges,
         @Schema(description = "Ordered by their start.") List<Activity> activities,
         @Schema(description = "The wait that the run or its current child is in.") @Nullable Progress progress,
         List<NodeEntry> nodes,
@@ -40,6 +44,14 @@ public record RunDetail(
             Instant started,
             @Nullable Instant ended,
             boolean cancelled) {}
+
+    public record OpenChange(
+            @Schema(description = "Empty if it concerns the whole cluster.") String node,
+            @Schema(description = "Such as application, patch, command or drawn.") String kind,
+            @Schema(description = "Such as: ledger is stopped") String text,
+            @Schema(description = "The run that has made it.") String run,
+            Instant since,
+            @Schema(description = "The id of the runbook that puts it back.") @Nullable String remedy) {}
 
     public record Progress(String sentence, long left, long total) {}
 

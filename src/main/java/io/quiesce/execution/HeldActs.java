@@ -12,6 +12,7 @@ import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.transcript.Transcript;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -99,12 +100,14 @@ public final class HeldActs {
     }
 
     /** A change whose end nobody has seen. */
-    public record Unended(String node, String id, String line) {}
+    public record Unended(String node, String id, String line, OffsetDateTime sentAt) {}
 
     /** Returns the changes of a run that may still run, because they were neither collected nor stopped. */
     public List<Unended> unended(String runId) {
         String sql =
-                "select distinct node, command_id as id, line from command where root_id = ? and held = true and kept = true";
+                """
+                select node, command_id as id, line, min(sent_at) as sent_at from command
+                where root_id = ? and held = true and kept = true group by node, command_id, line""";
         return jdbc.sql(sql).param(runId).query(Unended.class).list();
     }
 

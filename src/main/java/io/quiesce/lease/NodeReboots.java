@@ -37,6 +37,17 @@ public final class NodeReboots {
                 jdbc.sql(sql).params(String.join("\n", lines), runId, node).update());
     }
 
+    /** Gives a run the baselines of the run whose work it continues, so that a retry accepts no difference in silence. */
+    public void copyBaselines(String fromRunId, String runId, String node) {
+        for (Baseline kind : Baseline.values()) {
+            String sql = "update node_reboot set %s = ? where root_id = ? and node = ?".formatted(kind);
+            baseline(fromRunId, node, kind)
+                    .ifPresent(lines -> transcript.write(() -> jdbc.sql(sql)
+                            .params(String.join("\n", lines), runId, node)
+                            .update()));
+        }
+    }
+
     /** Returns empty if none was stored, as in a run of an earlier release. */
     public Optional<List<String>> baseline(String runId, String node, Baseline kind) {
         return jdbc.sql("select %s from node_reboot where root_id = ? and node = ? and %<s is not null".formatted(kind))

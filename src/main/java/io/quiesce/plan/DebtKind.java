@@ -5,6 +5,7 @@ public enum DebtKind {
     UNFLUSHED("volume", "was not flushed", "were not flushed"),
     SNAPSHOTS("volume", "may hold a snapshot of this run", "may hold snapshots of this run"),
     PROBE_FILES("vPool", "may hold files of a probe", "may hold files of a probe"),
+    /** Only the runs of earlier releases have it. */
     TAKEN("thing", "was not put back", "were not put back"),
     OPEN_CHANGES("change", "is still in effect", "are still in effect"),
     DIFFERENT("thing", "is not as before", "are not as before"),

@@ -52,7 +52,7 @@ function why({ run, cluster, decisions }, checkNow) {
   const further = leads ? state.problems.slice(1, 1 + MAX_FURTHER_PROBLEMS).map(problem => `${problem.sentence} `) : [];
   const now = state && !leads ? [element('strong', { text: 'Now: ' }), `${state.headline} `] : further;
   const ending = `The run${run.node ? ` on ${run.node}` : ''} ended at ${shortTime(run.ended)}: ${run.ending}. `;
-  const isLeftHalfDone = leads && state.problems.length > 0 && decisions.some(isAbort);
+  const isLeftHalfDone = leads && (state.problems.length > 0 || cluster.openChanges.length > 0) && decisions.some(isAbort);
   return [
     afterRun && element('p', {}, element('strong', { text: 'Right after it: ' }), afterRun),
     element('p', {}, ...now, stateAge(run, cluster, checkNow)),
@@ -104,19 +104,39 @@ function remedyOf({ remedy, advice }, button) {
     : [advice].filter(Boolean);
 }
 
-function showEffects({ cluster: { state, leads, button }, kept }) {
+function repairOf({ kind, repair }, button, ended) {
+  if (kind === 'patch' || kind === 'command') {
+    return 'Wait for its end. The next check of the cluster sees it.';
+  }
+  if (!ended) {
+    return 'Depends on your answer.';
+  }
+  if (!repair) {
+    return 'Put it back by hand. The next check of the cluster sees it.';
+  }
+  return repair.runbook === button?.runbook && repair.node === button.node
+    ? `Use \u201c${repair.label}\u201d above.` : `Start \u201c${repair.label}\u201d.`;
+}
+
+function showEffects({ cluster: { state, leads, button, openChanges }, kept, run }) {
   const problems = leads ? state.problems : [];
-  show(byId('effects-section'), problems.length > 0);
-  setText(byId('effect-count'),
-    `${counted(problems.length, 'finding', 'findings')}. ${kept ? '' : 'The cluster lock is released.'}`);
+  show(byId('effects-section'), problems.length + openChanges.length > 0);
+  const counts = [
+    openChanges.length > 0 && counted(openChanges.length, 'open change', 'open changes'),
+    problems.length > 0 && counted(problems.length, 'finding', 'findings'),
+  ].filter(Boolean);
+  setText(byId('effect-count'), `${counts.join(', ')}. ${kept || !run.ended ? '' : 'The cluster lock is released.'}`);
   const cell = (label, ...content) => element('td', { 'data-label': label }, ...content);
-  const row = ({ status, sentence, nodes, since, remedy, advice }) => element('tr', {},
-    element('th', { scope: 'row' }, statusSign(status.toLowerCase(), true), sentence.replace(/\.$/, '')),
+  const row = (status, what, nodes, since, remedy) => element('tr', {},
+    element('th', { scope: 'row' }, statusSign(status, true), what),
     cell('Where', nodes.length > 0 ? listed(nodes, MAX_NAMED_NODES, ', ') : 'whole cluster'),
-    cell('Seen since', shortTime(since)), cell('Remedy', ...remedyOf({ remedy, advice }, button)));
-  fillIfChanged(byId('effects'), [problems, state?.passed, button], () => (problems.length === 0 ? [] : [
-    ...problems.map(row),
-    state.passed.length > 0 && element('tr', {},
+    cell('Seen since', shortTime(since)), cell('Remedy', ...remedy));
+  fillIfChanged(byId('effects'), [problems, openChanges, state?.passed, button, run.ended], () => [
+    ...problems.map(problem => row(problem.status.toLowerCase(), problem.sentence.replace(/\.$/, ''), problem.nodes,
+      problem.since, remedyOf(problem, button))),
+    ...openChanges.map(change => row('warning', change.phrase, [change.node].filter(Boolean), change.since,
+      [repairOf(change, button, run.ended)])),
+    problems.length > 0 && state.passed.length > 0 && element('tr', {},
       element('td', { colspan: 4, class: 'q-quiet' }, statusSign('ok', true), state.passed.join(' '))),
-  ].filter(Boolean)));
+  ].filter(Boolean));
 }

@@ -113,7 +113,7 @@ export class SeriesPanel {
     fillIfChanged(byId('abort-cost'), names, () => ['Ends the series at once. ',
       ...(changed.length === 0 ? []
         : [strong(`${names} ${changed.length > 1 ? 'are' : 'is'} left half done, and nothing is rolled back. `)]),
-      'It cannot be resumed.']);
+      'A running patch goes on. The series cannot be resumed.']);
     fillIfChanged(byId('abort-changes'), [names, changes], () => (changes.length === 0 ? [] : [
       element('p', {}, strong(`Sent for ${names} so far:`)),
       element('ul', {}, ...changes.map(text => element('li', { text })))]));

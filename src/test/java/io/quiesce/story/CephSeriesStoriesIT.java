@@ -76,4 +76,21 @@ class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
         });
         assertThat(hosts.changes("reboot")).isEmpty();
     }
+
+    @Test
+    void aRetryReturnsAHostWithoutASecondPatchOrReboot() {
+        hosts.fault("ce-4", Fault.BOOT_UNFINISHED);
+        StoryRun run =
+                start(RUNBOOK, Map.of("onlyNodes", "ce-4", "patch", true)).approve();
+        child(run, "ce-4").failsAt("Task_RebootHosts").answer("abandon");
+        StoryRun.Question question = run.failsAt("Task_RunSeries", "ce-4");
+        hosts.fix("ce-4", Fault.BOOT_UNFINISHED);
+
+        question.answer("retry");
+
+        run.endsAt(DONE);
+        assertThat(hosts.changes("patch")).containsExactly("ce-4");
+        assertThat(hosts.changes("reboot")).containsExactly("ce-4");
+        assertThat(run.openChanges()).isEmpty();
+    }
 }

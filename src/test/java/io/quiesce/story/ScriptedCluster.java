@@ -180,6 +180,11 @@ public class ScriptedCluster implements CommandRunner {
                 .toList();
     }
 
+    /** The nodes on which a run has ended processes, in that order. */
+    public List<String> stops() {
+        return shells.stopped().stream().map(stop -> stop.target().node()).toList();
+    }
+
     // For the stacks
 
     /** Answers the command lines that fully match. The function gets the node and the line. */

@@ -147,7 +147,8 @@ class SeriesPagesIT extends SeriesStory<ScriptedHosts> {
 
         run.failsAt("Task_RunSeries", "db-1");
         JsonNode series = run.page("live").path("series");
-        assertThat(series.at("/turns/0/problem").asText()).isEqualTo("Reboot was abandoned");
+        assertThat(series.at("/turns/0/problem").asText())
+                .isEqualTo("Reboot was abandoned, 1 change is still in effect");
         assertThat(series.path("decisions").findValuesAsText("comment")).containsExactly("the BMC is dead");
         assertThat(found(Map.of("person", "approver"))).contains(run.id()).doesNotContain(child.id());
     }

@@ -11,6 +11,7 @@ import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ShownFindings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -239,6 +240,27 @@ public final class StoryRun {
         return new Desk(port, "auditor")
                 .get("/runs/%s/%s".formatted(id(), route))
                 .status();
+    }
+
+    /** What the run's page lists as still in effect. Each entry reads like "db-1 application". */
+    public List<String> openChanges() {
+        List<String> listed = new ArrayList<>();
+        page("live")
+                .at("/cluster/openChanges")
+                .forEach(change -> listed.add(
+                        change.path("node").asText() + " " + change.path("kind").asText()));
+        return listed;
+    }
+
+    /** The choices that the open question shows with a reason why they cannot be chosen. */
+    public List<String> refusedChoices() {
+        List<String> refused = new ArrayList<>();
+        for (JsonNode choice : page("questions").at("/0/choices")) {
+            if (!choice.path("whyNot").asText("").isEmpty()) {
+                refused.add(choice.path("value").asText());
+            }
+        }
+        return refused;
     }
 
     public List<String> notes() {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -116,6 +117,11 @@ final class RunLog {
             console.line("What to do now: ", detail.advice());
         }
         detail.warnings().forEach(warning -> console.line(Text.warning(warning)));
+        // an earlier release does not send the list
+        Objects.requireNonNullElse(detail.openChanges(), List.<RunDetail.OpenChange>of())
+                .forEach(change -> console.line(
+                        "Still in effect: ",
+                        change.node().isEmpty() ? change.text() : change.node() + ": " + change.text()));
         if (detail.kept() != null) {
             console.line(Text.warning("The cluster stays locked. " + detail.kept()));
         }

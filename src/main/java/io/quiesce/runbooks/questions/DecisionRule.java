@@ -37,7 +37,8 @@ public interface DecisionRule {
     default void answered(String runId, String choice, String person) {}
 
     /**
-     * Checks that a choice is allowed for the step and the objects that it would apply to.
+     * Checks that a choice is allowed for the step and the objects that it would apply to. Changes nothing, because
+     * a question about a failure shows the refusal before anybody answers.
      *
      * @throws DecisionRefused if it is not
      */

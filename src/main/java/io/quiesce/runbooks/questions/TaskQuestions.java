@@ -10,7 +10,9 @@ import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.runbooks.forms.FormValues;
 import io.quiesce.runbooks.forms.TaskForm;
+import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
+import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.ForceToConfirm;
 import io.quiesce.transcript.decisions.ForcefulDecision;
 import io.quiesce.transcript.decisions.Question;
@@ -42,6 +44,7 @@ public final class TaskQuestions {
     private final SecondApprover secondApprover;
     private final SamePerson same;
     private final ClusterRules clusterRules;
+    private final DecisionScopes scopes;
     private final FormReader forms = new FormReader();
 
     TaskQuestions(
@@ -52,7 +55,8 @@ public final class TaskQuestions {
             List<DecisionRule> rules,
             SecondApprover secondApprover,
             SamePerson same,
-            ClusterRules clusterRules) {
+            ClusterRules clusterRules,
+            DecisionScopes scopes) {
         this.engine = engine;
         this.force = force;
         this.toConfirm = toConfirm;
@@ -61,6 +65,7 @@ public final class TaskQuestions {
         this.secondApprover = secondApprover;
         this.same = same;
         this.clusterRules = clusterRules;
+        this.scopes = scopes;
     }
 
     /**
@@ -112,9 +117,10 @@ public final class TaskQuestions {
         Map<String, @Nullable Object> values = values(task, context);
         AskedForm form =
                 TaskForm.of(task).map(text -> forms.read(text.text(), values)).orElse(AskedForm.NONE);
+        Optional<DecisionScope> failure = scopes.failure(task);
         List<OfferedChoice> choices = new OfferedChoices(AskedQuestion.choices(task), form.choices())
                 .all().stream()
-                        .map(choice -> withRuleRefusal(choice, task, reader))
+                        .map(choice -> withRuleRefusal(choice, task, failure, reader))
                         .toList();
         Optional<String> whyNot = mayWork ? Optional.empty() : Optional.of(whyNoRight(task, reader));
         if (AskedQuestion.of(task) == Question.CONFIRM_FORCE) {
@@ -146,19 +152,32 @@ public final class TaskQuestions {
     }
 
     /** Adds the reason to a choice that a rule currently forbids. */
-    private OfferedChoice withRuleRefusal(OfferedChoice choice, TaskEntity task, Respondent reader) {
+    private OfferedChoice withRuleRefusal(
+            OfferedChoice choice, TaskEntity task, Optional<DecisionScope> failure, Respondent reader) {
         String runId = TaskRun.of(task);
         Question question = DecisionCheck.question(task);
         String runbook = leases.ofRunIfAny(runId).map(Lease::runbook).orElse("");
         return rules.stream()
                 .filter(rule -> rule.isFor(question, runbook))
-                .flatMap(rule -> rule.whyNot(runId, choice.value()).stream())
+                .flatMap(rule -> rule
+                        .whyNot(runId, choice.value())
+                        .or(() -> failure.flatMap(scope -> refusal(rule, runId, choice.value(), scope)))
+                        .stream())
                 .findFirst()
                 .or(() -> choice.value().equals(DrawnQuestion.APPROVE)
                         ? secondApprover.whyNot(runId, reader)
                         : Optional.empty())
                 .map(choice::refusedBecause)
                 .orElse(choice);
+    }
+
+    private static Optional<String> refusal(DecisionRule rule, String runId, String choice, DecisionScope scope) {
+        try {
+            rule.check(runId, choice, scope);
+            return Optional.empty();
+        } catch (DecisionRefused refused) {
+            return Optional.ofNullable(refused.getMessage());
+        }
     }
 
     private static OfferedChoice withCostIfConfirming(OfferedChoice choice, String cost) {

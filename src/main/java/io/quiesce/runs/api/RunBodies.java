@@ -10,6 +10,7 @@ import io.quiesce.api.RunEntry;
 import io.quiesce.api.RunStatus;
 import io.quiesce.plan.Caution;
 import io.quiesce.runs.control.KeptReason;
+import io.quiesce.runs.control.StartButton;
 import io.quiesce.runs.history.NextRunbook;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunIncident;
@@ -17,6 +18,7 @@ import io.quiesce.runs.history.Tone;
 import io.quiesce.runs.live.LiveRun;
 import io.quiesce.runs.live.NodeSeen;
 import io.quiesce.runs.live.RunSummary;
+import io.quiesce.runs.live.ShownChange;
 import io.quiesce.runs.series.CurrentChild;
 import io.quiesce.runs.series.Forecast;
 import io.quiesce.runs.series.SeriesView;
@@ -81,6 +83,7 @@ final class RunBodies {
                         .filter(Caution::stillHolds)
                         .map(Caution::text)
                         .toList(),
+                live.cluster().openChanges().stream().map(RunBodies::openChange).toList(),
                 live.spans().stream()
                         .map(span -> new Activity(
                                 span.instance(),
@@ -94,6 +97,13 @@ final class RunBodies {
                 live.run().isActive() ? progress(live).orElse(null) : null,
                 nodes(live.nodes()),
                 Optional.ofNullable(live.series()).map(RunBodies::series).orElse(null));
+    }
+
+    private static RunDetail.OpenChange openChange(ShownChange change) {
+        String remedy =
+                Optional.ofNullable(change.repair()).map(StartButton::runbook).orElse(null);
+        return new RunDetail.OpenChange(
+                change.node(), change.kind(), change.phrase(), change.run(), change.since(), remedy);
     }
 
     private static Optional<Progress> progress(LiveRun live) {

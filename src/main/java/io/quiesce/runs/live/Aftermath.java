@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Decides what the page of an ended run says about the cluster, and what it offers. The state outranks the way in which
@@ -42,11 +43,11 @@ record Aftermath(
             Optional<StartButton> remaining,
             boolean rejected) {}
 
-    ClusterView view(List<Caution> cautions) {
+    ClusterView view(List<Caution> cautions, List<ShownChange> open) {
         Optional<ClusterState> present = present();
         boolean leads = present.filter(state -> isLast || isOwn(state) || lastsSinceRun(state))
                 .isPresent();
-        Optional<StartButton> button = heldBy.isPresent() ? Optional.empty() : button(present);
+        Optional<StartButton> button = heldBy.isPresent() ? Optional.empty() : button(present, open);
         return new ClusterView(
                 present.map(ShownState::of).orElse(null),
                 leads,
@@ -55,7 +56,8 @@ record Aftermath(
                 heldBy.orElse(null),
                 button.orElse(null),
                 heldBy.isPresent() ? List.of() : others(button, present),
-                cautions);
+                cautions,
+                open);
     }
 
     /** A state says nothing once a run has worked on the cluster: this one, one at work, or one that has just ended. */
@@ -79,8 +81,11 @@ record Aftermath(
                 .isPresent();
     }
 
-    private Optional<StartButton> button(Optional<ClusterState> present) {
+    private Optional<StartButton> button(Optional<ClusterState> present, List<ShownChange> open) {
         return present.flatMap(this::remedy)
+                .or(() -> open.stream()
+                        .flatMap(change -> Stream.ofNullable(change.repair()))
+                        .findFirst())
                 .or(() -> next(present))
                 .or(offers::remaining)
                 .or(() -> again().filter(any -> offers.rejected()));

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param button what to start next
  * @param others further runbooks that make sense
  * @param cautions what a person must know before the next step
+ * @param openChanges what runs have changed and not put back, the newest first
  */
 public record ClusterView(
         @Nullable ShownState state,
@@ -25,12 +26,19 @@ public record ClusterView(
         @Nullable String heldBy,
         @Nullable StartButton button,
         List<StartButton> others,
-        List<Caution> cautions) {
+        List<Caution> cautions,
+        List<ShownChange> openChanges) {
 
-    static final ClusterView NONE = new ClusterView(null, false, null, false, null, null, List.of(), List.of());
+    static final ClusterView NONE = of(List.of());
 
     public ClusterView {
         others = List.copyOf(others);
         cautions = List.copyOf(cautions);
+        openChanges = List.copyOf(openChanges);
+    }
+
+    /** For an active run, whose cluster has no checked state. */
+    static ClusterView of(List<ShownChange> openChanges) {
+        return new ClusterView(null, false, null, false, null, null, List.of(), List.of(), openChanges);
     }
 }

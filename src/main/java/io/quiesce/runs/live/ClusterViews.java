@@ -30,6 +30,7 @@ final class ClusterViews {
     private final LastRuns lastRuns;
     private final RepeatedRun again;
     private final RemainingNodes remaining;
+    private final ShownChanges changes;
 
     ClusterViews(
             Inventory inventory,
@@ -39,7 +40,8 @@ final class ClusterViews {
             StartButtons buttons,
             LastRuns lastRuns,
             RepeatedRun again,
-            RemainingNodes remaining) {
+            RemainingNodes remaining,
+            ShownChanges changes) {
         this.inventory = inventory;
         this.status = status;
         this.cautions = cautions;
@@ -48,6 +50,7 @@ final class ClusterViews {
         this.lastRuns = lastRuns;
         this.again = again;
         this.remaining = remaining;
+        this.changes = changes;
     }
 
     /** For a run that has made its plan and has changed nothing. An old plan-only run offers no remedy. */
@@ -64,13 +67,20 @@ final class ClusterViews {
                         null,
                         plan.remedyOfBlock().orElse(null),
                         List.of(),
+                        List.of(),
                         List.of());
     }
 
     /** For the saved record, which tells how the run left the cluster, whenever it is saved. */
     ClusterView forRecord(RunFacts run) {
         ShownState state = status.after(run.id()).map(ShownState::of).orElse(null);
-        return new ClusterView(state, state != null, null, false, null, null, List.of(), cautions.of(run.id()));
+        return new ClusterView(
+                state, state != null, null, false, null, null, List.of(), cautions.of(run.id()), List.of());
+    }
+
+    /** For a run that waits for an answer. Whoever decides needs to know what is in effect. */
+    ClusterView atQuestion(RunFacts run, RunbookEnds ends) {
+        return ClusterView.of(changes.of(run, true, ends));
     }
 
     /** @param cleaning whether the run's clean-up still holds the lock; the state is taken after it */
@@ -89,7 +99,7 @@ final class ClusterViews {
         Optional<String> heldBy = leases.of(run.cluster()).map(Lease::runId).filter(id -> !id.equals(run.id()));
         boolean isLast = again.isLast(run);
         return new Aftermath(run.id(), ended, run.tone(ends.of(run)), isLast, heldBy, states, offers)
-                .view(cautionsOf(run, isLast));
+                .view(cautionsOf(run, isLast), changes.of(run, isLast, ends));
     }
 
     /** The last run of a cluster also repeats the open warnings of earlier runs. */

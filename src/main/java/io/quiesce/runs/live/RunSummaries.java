@@ -2,6 +2,7 @@ package io.quiesce.runs.live;
 
 import io.quiesce.execution.Work;
 import io.quiesce.runs.control.KeptReason;
+import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.RunState;
@@ -27,6 +28,7 @@ final class RunSummaries {
     private final StartableRunbooks startable;
     private final Work work;
     private final Clock clock;
+    private final ActivityQueries activities;
 
     RunSummaries(
             RunList runs,
@@ -34,13 +36,15 @@ final class RunSummaries {
             PlanAnswers plans,
             StartableRunbooks startable,
             Work work,
-            Clock clock) {
+            Clock clock,
+            ActivityQueries activities) {
         this.runs = runs;
         this.clusters = clusters;
         this.plans = plans;
         this.startable = startable;
         this.work = work;
         this.clock = clock;
+        this.activities = activities;
     }
 
     /** @param plan null unless the run waits for its approval or was plan-only */
@@ -65,9 +69,11 @@ final class RunSummaries {
         if (ended == null) {
             SeriesView series = progress.series();
             RunSummary shown = series != null && summary.tone() == Tone.work
-                    ? SeriesSummary.of(summary, run.cluster(), series, now())
+                    ? SeriesSummary.of(summary, run.cluster(), series, activities.isAborting(run.id()), now())
                     : summary;
-            return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, ClusterView.NONE, null);
+            ClusterView cluster =
+                    shown.tone() == Tone.waits && !forRecord ? clusters.atQuestion(run, ends) : ClusterView.NONE;
+            return new Top(work.waitsForTurn(run.id()) ? shown.waitingForTurn() : shown, cluster, null);
         }
         ClusterView cluster =
                 forRecord ? clusters.forRecord(run) : clusters.afterEnd(run, ended, ends, kept == KeptReason.cleaning);

@@ -36,6 +36,7 @@ public record RunSummary(
     static final String ANSWER = "Answer below. The run stands still until somebody does.";
     private static final String LET_IT_WORK = "Nothing. People are asked when the run needs one.";
 
+    private static final String STILL_IN_EFFECT = "Read below what is still in effect.";
     private static final int MAX_NAMED = 5;
 
     /** Drain units whose amount is not shown. They are not items that are worked off one by one. */
@@ -105,11 +106,14 @@ public record RunSummary(
         if (cluster.button() != null) {
             return tone == Tone.good ? "When your work is done:" : "";
         }
+        if (!cluster.openChanges().isEmpty()) {
+            return STILL_IN_EFFECT;
+        }
         if (cluster.checking() && cluster.state() == null) {
             return "Wait until the state is checked.";
         }
         if (state != null) {
-            return state.problems().isEmpty() ? "Nothing." : "Read below what is still in effect.";
+            return state.problems().isEmpty() ? "Nothing." : STILL_IN_EFFECT;
         }
         return cluster.state() == null || cluster.state().problems().isEmpty() ? todo : "Nothing for this run.";
     }

@@ -18,10 +18,13 @@ final class SeriesSummary {
     private static final String LET_IT_WORK =
             "Nothing. If a step fails or times out, nothing further is started, and people are asked.";
 
+    private static final String ENDING = "Wait. A run that is past its point of no return brings its node back first,"
+            + " and asks you if the node stays down. Then the cluster lock is released.";
+
     private SeriesSummary() {}
 
     /** @param usual the summary that any run would have */
-    static RunSummary of(RunSummary usual, String cluster, SeriesView series, Instant now) {
+    static RunSummary of(RunSummary usual, String cluster, SeriesView series, boolean isAborted, Instant now) {
         if (!series.begun()) {
             int all = series.turns(TurnState.WAITING).size();
             return series.planned() < all
@@ -31,7 +34,7 @@ final class SeriesSummary {
                             usual.todo())
                     : usual;
         }
-        String progress = "%s: %s.".formatted(cluster, series.progress());
+        String progress = "%s: %s%s.".formatted(cluster, isAborted ? "aborted with " : "", series.progress());
         CurrentChild current = series.current();
         if (current != null && current.broken()) {
             return new RunSummary(
@@ -42,6 +45,10 @@ final class SeriesSummary {
         if (current != null && current.asks()) {
             return new RunSummary(
                     Tone.waits, "%s %s waits for an answer.".formatted(progress, current.turn()), RunSummary.ANSWER);
+        }
+        if (isAborted) {
+            String waits = current == null ? "" : " The run on %s is still ending.".formatted(current.turn());
+            return new RunSummary(Tone.work, progress + waits, ENDING);
         }
         return new RunSummary(Tone.work, progress + outlook(series, now), LET_IT_WORK);
     }

@@ -86,6 +86,15 @@ public final class OpenChangeProbe {
         return findings(context.lease().cluster(), patches(context, nodes), nodes);
     }
 
+    /** Whether a patch that this run has sent to the node is not seen to have ended. */
+    public boolean hasOwnPatch(StepContext context, Target target) {
+        boolean isOwn = changes.entries(target.cluster()).stream()
+                .anyMatch(entry -> entry.runId().equals(context.runId())
+                        && entry.change().is(OpenChange.PATCH)
+                        && entry.change().node().equals(target.node()));
+        return isOwn && !runningPatches(context, List.of(target)).isEmpty();
+    }
+
     private List<OpenChange> patches(StepContext context, List<String> nodes) {
         return changes.on(context.lease().cluster(), nodes).stream()
                 .filter(change -> change.is(OpenChange.PATCH))

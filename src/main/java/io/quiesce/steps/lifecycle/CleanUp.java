@@ -4,8 +4,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.FanOut;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.StepContext;
-import io.quiesce.execution.changes.OpenChanges;
-import io.quiesce.plan.OpenChange;
+import io.quiesce.steps.changes.OpenChangeProbe;
 import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.RunValues;
@@ -24,8 +23,9 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.stereotype.Component;
 
 /**
- * Ends a run's remote processes, but for a patch, and removes its job directories and any leftovers that its stack knows about. Reports
- * for each node what remains, or that the node could not be asked. Safe to repeat.
+ * Ends a run's remote processes other than a patch, and removes its job directories and any leftovers that its stack
+ * knows about. Reports for each node what remains, or that the node could not be asked.
+ * Safe to repeat.
  */
 @Component
 final class CleanUp {
@@ -36,7 +36,7 @@ final class CleanUp {
     private final FanOut everywhere;
     private final List<StackSupport> stacks;
     private final RunValues records;
-    private final OpenChanges changes;
+    private final OpenChangeProbe openChanges;
 
     CleanUp(
             Transcript transcript,
@@ -45,8 +45,8 @@ final class CleanUp {
             @Qualifier("everywhere") FanOut everywhere,
             List<StackSupport> stacks,
             RunValues records,
-            OpenChanges changes) {
-        this.changes = changes;
+            OpenChangeProbe openChanges) {
+        this.openChanges = openChanges;
         this.transcript = transcript;
         this.presenceProbe = presenceProbe;
         this.settings = settings;
@@ -67,9 +67,9 @@ final class CleanUp {
 
     private List<ProcessStop> stopProcesses(StepContext context) {
         String runId = context.runId();
-        List<Target> targets = nodesThatMayBeOn(runId).stream()
-                .filter(target -> !isBeingPatched(runId, target))
-                .toList();
+        List<Target> targets = new ArrayList<>(nodesThatMayBeOn(runId));
+        // a stop would kill the patch too, and the run has started nothing beside it
+        targets.removeIf(target -> openChanges.hasOwnPatch(context, target));
         if (targets.isEmpty()) {
             return List.of();
         }
@@ -87,14 +87,6 @@ final class CleanUp {
             stops.add(new ProcessStop(target.node(), result, seen.get(target), asked, unended.contains(target)));
         });
         return stops;
-    }
-
-    /** A stop would kill the patch too, and remove its job directory. The run has started nothing beside it. */
-    private boolean isBeingPatched(String runId, Target target) {
-        return changes.entries(target.cluster()).stream()
-                .anyMatch(entry -> entry.runId().equals(runId)
-                        && entry.change().is(OpenChange.PATCH)
-                        && entry.change().node().equals(target.node()));
     }
 
     private List<Target> nodesThatMayBeOn(String runId) {

@@ -26,8 +26,7 @@ import org.springframework.stereotype.Component;
 @Described(
         name = "Record state of nodes",
         version = 2,
-        text = "Notes in the run whether each node is up, down or unknown. If a node was to leave, "
-                + "it also notes what was stopped or moved there.",
+        text = "Notes in the run whether each node is up, down or unknown.",
         sets = {
             @Described.Sets(name = "nodeStates", text = "the state of each node, by its name"),
             @Described.Sets(
@@ -79,7 +78,6 @@ final class ReportNodeStates implements Step {
         if (!presences.isEmpty()) {
             openChanges.refresh(context, nodesThatAre(NodePresence.UP, presences));
         }
-        stacks.forEach(stack -> stack.notPutBack(runId).ifPresent(context::note));
         Set<String> asked = transcript.powerOffRequests(runId).keySet();
         boolean mayBeOff = presences.entrySet().stream()
                 .anyMatch(node -> asked.contains(node.getKey()) && node.getValue() != NodePresence.UP);

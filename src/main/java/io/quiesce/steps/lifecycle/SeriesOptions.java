@@ -176,7 +176,7 @@ public record SeriesOptions(Map<String, String> settings) {
             ZonedDateTime today = begun.with(time);
             return (today.isAfter(begun) ? today : begun.plusDays(1).with(time)).toInstant();
         }
-        String iso = text.replace(' ', 'T');
+        String iso = text.replace(' ', 'T').replaceFirst("T(\\d):", "T0$1:");
         return iso.matches(".*T[0-9:.]+")
                 ? LocalDateTime.parse(iso).atZone(TimeFormat.zone()).toInstant()
                 : OffsetDateTime.parse(iso).toInstant();

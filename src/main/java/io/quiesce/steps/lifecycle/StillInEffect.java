@@ -13,6 +13,7 @@ import io.quiesce.runbooks.RunOver;
 import io.quiesce.steps.support.Excerpt;
 import io.quiesce.transcript.Debts;
 import io.quiesce.transcript.Transcript;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -57,7 +58,12 @@ final class StillInEffect implements RunOver {
                 List<String> rebooted = reboots.of(List.of(runId)).stream()
                         .map(NodeReboot::node)
                         .toList();
-                debts.keep(runId, DebtKind.OPEN_CHANGES, texts(changes.on(lease.cluster(), rebooted)));
+                List<String> outstanding = texts(changes.on(lease.cluster(), rebooted));
+                debts.keep(runId, DebtKind.OPEN_CHANGES, outstanding);
+                if (!outstanding.isEmpty()) {
+                    // the stopped guests are among them
+                    debts.keep(runId, DebtKind.MACHINES_OFF, List.of());
+                }
             }
         });
     }
@@ -70,12 +76,10 @@ final class StillInEffect implements RunOver {
             return;
         }
         Set<String> shutDown = transcript.powerOffRequests(runId).keySet();
-        List<String> rebooted = reboots.of(List.of(runId)).stream()
-                .filter(reboot -> reboot.requestedAt() != null)
-                .map(NodeReboot::node)
-                .toList();
+        List<NodeReboot> rebooted = reboots.of(List.of(runId));
         unended.stream()
-                .filter(command -> !shutDown.contains(command.node()) && !rebooted.contains(command.node()))
+                .filter(command -> !shutDown.contains(command.node()))
+                .filter(command -> rebooted.stream().noneMatch(reboot -> ends(reboot, command)))
                 .filter(command -> !command.id().endsWith("." + OpenChange.PATCH))
                 .forEach(command -> changes.open(
                         runId,
@@ -85,6 +89,14 @@ final class StillInEffect implements RunOver {
                                 OpenChange.COMMAND,
                                 command.id(),
                                 "the command '%s' is still running".formatted(Excerpt.of(command.line(), MAX_LINE)))));
+    }
+
+    /** Until a reboot is proved, its own command is among those that have not ended. */
+    private static boolean ends(NodeReboot reboot, HeldActs.Unended command) {
+        Instant requestedAt = reboot.requestedAt();
+        return reboot.node().equals(command.node())
+                && requestedAt != null
+                && !(reboot.isOver() && command.sentAt().toInstant().isAfter(requestedAt));
     }
 
     private static List<String> texts(List<OpenChange> changes) {

@@ -5,6 +5,7 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
@@ -21,15 +22,18 @@ import org.springframework.stereotype.Component;
         sets =
                 @Described.Sets(
                         name = "rebootIsDue",
-                        text = "false if the run has onlyIfNeeded and no patch, and none of its nodes needs a reboot"),
+                        text = "false if the run has onlyIfNeeded and no patch, and none of its nodes needs a reboot "
+                                + "or has an open change"),
         raisesStepFailed = false)
 @Component
 final class AskIfRebootIsDue implements Step {
 
     private final NodeReboots reboots;
+    private final OpenChanges changes;
 
-    AskIfRebootIsDue(NodeReboots reboots) {
+    AskIfRebootIsDue(NodeReboots reboots, OpenChanges changes) {
         this.reboots = reboots;
+        this.changes = changes;
     }
 
     @Override
@@ -40,8 +44,11 @@ final class AskIfRebootIsDue implements Step {
             return due(true);
         }
         List<String> nodes = NodeSelector.namesIn(named);
-        if (!RebootNeeded.notNeeded(context, Target.listOf(context.cluster().name(), nodes))
-                .containsAll(nodes)) {
+        // the way through the reboot also puts a node back into service
+        if (!changes.on(context.cluster().name(), nodes).isEmpty()
+                || !RebootNeeded.notNeeded(
+                                context, Target.listOf(context.cluster().name(), nodes))
+                        .containsAll(nodes)) {
             return due(true);
         }
         for (String node : nodes) {

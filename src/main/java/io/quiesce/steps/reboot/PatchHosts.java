@@ -69,6 +69,8 @@ final class PatchHosts implements Step {
     private final BlockerWait blockers;
     private final StackPackages packages;
     private final Decisions decisions;
+    private final SeriesTurn turn;
+    private final PatchKill kill;
 
     PatchHosts(
             AnyPlan plans,
@@ -77,7 +79,9 @@ final class PatchHosts implements Step {
             SentChanges changes,
             BlockerWait blockers,
             StackPackages packages,
-            Decisions decisions) {
+            Decisions decisions,
+            SeriesTurn turn,
+            PatchKill kill) {
         this.plans = plans;
         this.nodes = nodes;
         this.reboots = reboots;
@@ -85,11 +89,20 @@ final class PatchHosts implements Step {
         this.blockers = blockers;
         this.packages = packages;
         this.decisions = decisions;
+        this.turn = turn;
+        this.kill = kill;
     }
 
     @Override
     public Outcome run(StepContext context) {
         plans.of(context.runId()); // throws unless the plan is approved
+        if (context.round() == 0) {
+            turn.continueEarlierRuns(context, nodes.of(context));
+        }
+        Optional<Outcome> killed = kill.ifConfirmed(context, name());
+        if (killed.isPresent()) {
+            return killed.get();
+        }
         if (!RebootOption.PATCH.isOn(context.lease().settings())) {
             return Outcome.done();
         }

@@ -82,6 +82,7 @@ final class RebootHosts implements Step {
     private final EngineHost engineHost;
     private final DrainSettings settings;
     private final AfterBoot afterBoot;
+    private final SeriesTurn turn;
 
     RebootHosts(
             AnyPlan plans,
@@ -93,7 +94,8 @@ final class RebootHosts implements Step {
             BlockerWait blockers,
             EngineHost engineHost,
             DrainSettings settings,
-            AfterBoot afterBoot) {
+            AfterBoot afterBoot,
+            SeriesTurn turn) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
@@ -104,6 +106,7 @@ final class RebootHosts implements Step {
         this.engineHost = engineHost;
         this.settings = settings;
         this.afterBoot = afterBoot;
+        this.turn = turn;
     }
 
     @Override
@@ -301,9 +304,7 @@ final class RebootHosts implements Step {
             Instant requestedAt = Objects.requireNonNullElse(rebootOf(target).requestedAt(), context.since());
             Instant since = Collections.max(List.of(requestedAt, context.since()));
             return new RebootVerdict.Timing(
-                    Duration.between(since, context.now()),
-                    settings.downWithin(),
-                    context.cluster().rebootOf(target.node()).timeout());
+                    Duration.between(since, context.now()), settings.downWithin(), turn.timeout(context, target));
         }
 
         private Command command(Target target) {

@@ -18,8 +18,7 @@ import org.springframework.stereotype.Component;
 final class RebootNodes {
 
     /** A node that a person skips at one of these steps is left out of all. */
-    private static final Set<String> PHASE =
-            Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
+    static final Set<String> PHASE = Set.of(SharedSteps.PATCH_HOSTS, SharedSteps.STOP_AGAIN, SharedSteps.REBOOT_HOSTS);
 
     private final ChosenNodes nodes;
     private final List<StackSupport> stacks;

@@ -1,11 +1,13 @@
 package io.quiesce.steps.series;
 
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.CheckResults;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.series.Listing;
 import io.quiesce.series.Series;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
 /** Lists the turns of a series over the nodes of one cluster. A listing with a blocking finding has no turn. */
@@ -33,18 +36,21 @@ final class NodeTurns {
     private final ReadOnlyStarts starts;
     private final CheckResults checks;
     private final List<StackSupport> stacks;
+    private final OpenChanges changes;
 
     NodeTurns(
             SeriesStore store,
             ChildRuns children,
             ReadOnlyStarts starts,
             CheckResults checks,
-            List<StackSupport> stacks) {
+            List<StackSupport> stacks,
+            OpenChanges changes) {
         this.store = store;
         this.children = children;
         this.starts = starts;
         this.checks = checks;
         this.stacks = stacks;
+        this.changes = changes;
     }
 
     Listing list(StepContext context, SeriesOrder order) {
@@ -68,7 +74,7 @@ final class NodeTurns {
         }
         List<Finding> findings = new ArrayList<>();
         List<String> notNeeded = RebootOption.asksNeededFirst(options.settings())
-                ? RebootNeeded.notNeeded(context, scope.targets(List.copyOf(names)), findings::add)
+                ? RebootNeeded.notNeeded(context, scope.targets(withoutOpenChanges(cluster, names)), findings::add)
                 : List.of();
         notNeeded.forEach(names::remove);
         findings.addAll(notes(cluster, earlier, notNeeded, names));
@@ -77,6 +83,13 @@ final class NodeTurns {
                 TurnOrder.of(nodes(scope, names), options.batchBy(), last(context, order)),
                 notNeeded,
                 findings);
+    }
+
+    /** A node with an open change needs its turn, with or without a reboot. */
+    private List<String> withoutOpenChanges(String cluster, Set<String> names) {
+        Set<String> unfinished =
+                changes.of(cluster).stream().map(OpenChange::node).collect(Collectors.toSet());
+        return names.stream().filter(name -> !unfinished.contains(name)).toList();
     }
 
     private Optional<Finding> faultOfDiagram(RunScope scope, SeriesOrder order) {

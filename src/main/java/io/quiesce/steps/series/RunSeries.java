@@ -4,12 +4,14 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.PlannedChild;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
@@ -45,12 +47,14 @@ final class RunSeries implements Step {
     private final Children children;
     private final ChildRuns childRuns;
     private final Inventory inventory;
+    private final OpenChanges changes;
 
-    RunSeries(SeriesStore store, Children children, ChildRuns childRuns, Inventory inventory) {
+    RunSeries(SeriesStore store, Children children, ChildRuns childRuns, Inventory inventory, OpenChanges changes) {
         this.store = store;
         this.children = children;
         this.childRuns = childRuns;
         this.inventory = inventory;
+        this.changes = changes;
     }
 
     @Override
@@ -80,9 +84,12 @@ final class RunSeries implements Step {
     private Outcome move(StepContext context, Series series) {
         return switch (Move.of(series, context.now())) {
             case FOLLOW -> follow(context, series);
-            case ASK ->
-                Outcome.failed(SeriesSentences.failure(
-                        name(), series, series.first(TurnState.FAILED).orElseThrow()));
+            case ASK -> {
+                TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
+                List<OpenChange> open =
+                        changes.on(series.cluster(), failed.turn().nodes());
+                yield Outcome.failed(SeriesSentences.failure(name(), series, failed, open));
+            }
             case END -> end(context, series, "");
             case END_LATE -> end(context, series, "It is too late to start another node. ");
             case PAUSE -> {

@@ -4,6 +4,7 @@ import io.quiesce.basics.Durations;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.plan.Naming;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.plan.TimeFormat;
 import io.quiesce.series.Pace;
 import io.quiesce.series.Series;
@@ -17,6 +18,8 @@ import java.util.stream.Collectors;
 
 /** What a series tells people. Pure. */
 final class SeriesSentences {
+
+    private static final int MAX_NAMED = 10;
 
     private SeriesSentences() {}
 
@@ -70,7 +73,7 @@ final class SeriesSentences {
                                 .orElse(""));
     }
 
-    static Failure failure(String step, Series series, TurnProgress turn) {
+    static Failure failure(String step, Series series, TurnProgress turn, List<OpenChange> open) {
         ChildRun child = turn.child();
         boolean isCluster = turn.turn().tier() != null;
         Failure failure = child == null
@@ -81,14 +84,22 @@ final class SeriesSentences {
                 : Failure.of(
                         SeriesFailureReason.CHILD_NOT_DONE,
                         step,
-                        "The run for %s did not end as planned; see /runs/%s. Retry runs all of %s there again%s."
+                        "The run for %s did not end as planned; see /runs/%s.%s Retry runs %s there again%s."
                                 .formatted(
                                         turn.name(),
                                         child.id(),
+                                        stillInEffect(open),
                                         turn.turn().runbook(series.runbook()),
-                                        isCluster ? "" : ", even if it has rebooted"));
+                                        isCluster
+                                                ? ""
+                                                : ", but repeats neither a successful patch nor a proved reboot"));
         return failure.onNodes(turn.turn().nodes())
                 .skippedBy("%s stays as it is now, and the series goes on with the next %s."
                         .formatted(turn.name(), isCluster ? "tier all the same" : "node"));
+    }
+
+    private static String stillInEffect(List<OpenChange> open) {
+        List<String> texts = open.stream().map(OpenChange::text).sorted().toList();
+        return texts.isEmpty() ? "" : " Still in effect: %s.".formatted(Naming.firstFew(texts, MAX_NAMED));
     }
 }

@@ -98,11 +98,6 @@ public interface StackSupport {
         return Optional.empty();
     }
 
-    /** Describes in one sentence what the run took from a node and did not put back. */
-    default Optional<String> notPutBack(String runId) {
-        return Optional.empty();
-    }
-
     /** Returns the debts of a finished run from stored records, without asking any host. */
     default List<Debt> owed(String runId) {
         return List.of();

@@ -34,6 +34,8 @@ public enum StepFailureReason implements FailureReason {
     CONNECTION_LOST,
     /** A command did not end in time, or the awaited state was not reached in time. */
     TIMED_OUT,
+    /** Two people have had a patch killed. */
+    PATCH_KILLED,
     /** A command ended with an exit code that does not count as success. */
     UNEXPECTED_EXIT_CODE,
     /** A command succeeded, but an application is not in the expected state. */

@@ -7,8 +7,6 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
-import io.quiesce.plan.Debt;
-import io.quiesce.plan.DebtKind;
 import io.quiesce.plan.Finding;
 import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
@@ -17,7 +15,6 @@ import io.quiesce.vxvm.Vxvm;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.RemainingFindings;
 import io.quiesce.vxvm.steps.reboot.RebootVeto;
-import io.quiesce.vxvm.steps.rejoin.ListWhatWasTaken;
 import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
@@ -135,25 +132,6 @@ public final class VxvmSupport implements StackSupport {
         return record.isPastReturn()
                 ? Optional.of(record.node() + " had been asked to leave the cluster, and may be leaving still")
                 : Optional.empty();
-    }
-
-    /** The run owes nothing once the node was asked to leave. Restoring the node is then the job of the rejoin. */
-    @Override
-    public List<Debt> owed(String runId) {
-        LeaveRecord record = records.getObject().of(runId);
-        return record.leave() != LeaveProgress.NOT_ASKED
-                ? List.of()
-                : Debt.of(DebtKind.TAKEN, ListWhatWasTaken.names(record)).stream()
-                        .toList();
-    }
-
-    @Override
-    public Optional<String> notPutBack(String runId) {
-        LeaveRecord record = records.getObject().of(runId);
-        return ListWhatWasTaken.rows(record).isEmpty()
-                ? Optional.empty()
-                : Optional.of("Nothing was put back of what was taken from %s: %s"
-                        .formatted(record.node(), ListWhatWasTaken.summary(record)));
     }
 
     /** The vendor's packages all have this prefix, as VRTSvxvm and VRTSvcs do. */

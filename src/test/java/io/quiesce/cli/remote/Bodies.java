@@ -48,6 +48,7 @@ final class Bodies {
                 null,
                 status == RunStatus.stuck ? List.of("The database is full.") : List.of(),
                 List.of(),
+                List.of(),
                 List.of(new RunDetail.Activity("r1", "lock", "Lock cluster", "step", AT, AT.plusSeconds(2), false)),
                 null,
                 List.of(),

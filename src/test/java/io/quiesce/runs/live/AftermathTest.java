@@ -58,6 +58,7 @@ class AftermathTest {
     }
 
     private Optional<StartButton> remaining = Optional.empty();
+    private List<ShownChange> open = List.of();
 
     private ClusterView view(@Nullable ClusterState latest) {
         var states = new Aftermath.States(Optional.ofNullable(latest), afterRun, checking);
@@ -67,7 +68,22 @@ class AftermathTest {
                 Optional.of(AGAIN),
                 remaining,
                 false);
-        return new Aftermath("run", ENDED, tone, isLast, heldBy, states, offers).view(List.of());
+        return new Aftermath("run", ENDED, tone, isLast, heldBy, states, offers).view(List.of(), open);
+    }
+
+    @Test
+    void anOpenChangeIsRepairedBeforeASeriesContinuesEvenIfNoCheckSeesIt() {
+        StartButton rest = button("rolling", "");
+        StartButton repair = button("rejoin", "ce-1");
+        remaining = Optional.of(rest);
+        open = List.of(
+                new ShownChange("ce-2", "patch", "a patch is still running", "child", ENDED, null),
+                new ShownChange("ce-1", "drawn", "noout is set", "child", ENDED, repair));
+
+        ClusterView view = view(state(1, result(CheckStatus.OK)));
+
+        assertThat(view.button()).isEqualTo(repair);
+        assertThat(view.others()).containsExactly(rest);
     }
 
     @Test

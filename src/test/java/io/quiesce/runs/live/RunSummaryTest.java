@@ -156,7 +156,8 @@ class RunSummaryTest {
     @Test
     void tellsHowItEndedAndWhatMakesSenseNext() {
         StartButton button = new StartButton("Start it again", "Brings it back.", "x-up", "", "/runs/4711/next");
-        ClusterView unchecked = new ClusterView(null, false, null, false, null, button, List.of(), List.of());
+        ClusterView unchecked =
+                new ClusterView(null, false, null, false, null, button, List.of(), List.of(), List.of());
 
         RunSummary answer = after(unchecked, true);
 
@@ -173,7 +174,7 @@ class RunSummaryTest {
     private static ClusterView left(CheckStatus status, Caution... cautions) {
         CheckResult result = CheckResult.of("OSDs", "ovs", status, "5 of 5 OSDs are down");
         ShownState state = ShownState.of(new ClusterState("ovs", "status", THEN, List.of(result)));
-        return new ClusterView(state, true, null, false, null, null, List.of(), List.of(cautions));
+        return new ClusterView(state, true, null, false, null, null, List.of(), List.of(cautions), List.of());
     }
 
     @Test

@@ -18,7 +18,12 @@ class SeriesOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"23:30, 2027-01-12T23:30", "5:30, 2027-01-13T05:30", "2027-01-31 05:30, 2027-01-31T05:30"})
+    @CsvSource({
+        "23:30, 2027-01-12T23:30",
+        "5:30, 2027-01-13T05:30",
+        "2027-01-31 05:30, 2027-01-31T05:30",
+        "2027-01-31 5:30, 2027-01-31T05:30"
+    })
     void aTimeOfDayIsTheNextOneAfterTheStart(String notAfter, String expected) {
         SeriesOptions options = new SeriesOptions(Map.of("notAfter", notAfter));
 

@@ -117,4 +117,23 @@ class RollingRebootStoriesIT extends SeriesStory<ScriptedOpenVStorage> {
 
         assertThat(hosts.changes("reboot")).isEmpty();
     }
+
+    @Test
+    void aRetryStartsTheGuestOfANodeThatNeedsNoRebootAnyMore() {
+        hosts.patchByHand("ovs-e1");
+        hosts.fault("ovs-e1", Fault.HANGS_IN_BOOT);
+        StoryRun run = start(RUNBOOK, Map.of("onlyIfNeeded", true)).approve();
+        StoryRun first = child(run, "ovs-e1");
+        first.failsAt("Task_RebootHosts");
+        first.abort();
+        StoryRun.Question question = run.failsAt("Task_RunSeries", "ovs-e1");
+        hosts.fix("ovs-e1", Fault.HANGS_IN_BOOT);
+        hosts.rebootByHand("ovs-e1");
+
+        question.answer("retry");
+
+        run.endsAt(DONE);
+        assertThat(hosts.changes("reboot")).containsExactly("ovs-e1");
+        assertThat(hosts.changes("vm-start")).containsExactly("web01");
+    }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.plan.OpenChange;
-import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedVcs;
 import io.quiesce.story.SeriesStory;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Qualifier;
 
 /** What a run has taken from a node is listed until somebody puts it back, and a later run finishes the node. */
 class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
@@ -27,10 +25,6 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
 
     @Autowired
     private OpenChanges changes;
-
-    @Autowired
-    @Qualifier("rebootFailureRule")
-    private DecisionRule rule;
 
     OpenChangeStoriesIT() {
         super(ScriptedVcs::new);
@@ -158,7 +152,51 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
         StoryRun run = start("vxvm-reboot-node", NODE).approve();
         run.failsAt("Task_RebootHosts", "vb-2");
 
-        assertThat(rule.whyNot(run.id(), "skip")).isPresent();
-        assertThat(rule.whyNot(run.id(), "abandon")).isEmpty();
+        assertThat(run.refusedChoices()).containsExactly("skip", "kill");
+    }
+
+    @Test
+    void theQuestionSaysWhyALeaveCannotBeAbandoned() {
+        hosts.fault("vb-1", Fault.COUNTS_LEAVER);
+        StoryRun run = start("vxvm-reboot-node", NODE).approve();
+        run.failsAt("Task_VerifyLeave");
+
+        assertThat(run.refusedChoices()).containsExactly("abandon");
+    }
+
+    @Test
+    void aRetryInASeriesDoesNotRebootANodeAgain() {
+        hosts.fault("vb-2", Fault.HANGS_IN_BOOT);
+        StoryRun run = start("vxvm-rolling-reboot").approve();
+        child(run, "vb-2").failsAt("Task_RebootHosts").answer("abandon");
+        StoryRun.Question question = run.failsAt("Task_RunSeries", "vb-2");
+        hosts.fix("vb-2", Fault.HANGS_IN_BOOT);
+        hosts.rebootByHand("vb-2");
+
+        question.answer("retry");
+
+        run.endsAt(DONE);
+        assertThat(hosts.changes("reboot")).containsExactly("vb-2", "vb-1");
+        assertRestored();
+    }
+
+    @Test
+    void anAbortedSeriesAsksEarlyAboutANodeThatStaysDownAndThenOffersItsRejoin() {
+        hosts.fault("vb-2", Fault.HANGS_IN_BOOT);
+        StoryRun run = start("vxvm-rolling-reboot").approve();
+        StoryRun child = child(run, "vb-2");
+        child.until("the reboot", () -> !hosts.changes("reboot").isEmpty());
+
+        run.abort();
+        time.pass(Duration.ofSeconds(10));
+        assertThat(run.page("live").at("/answer/headline").asText()).contains("aborted", "vb-2");
+        time.pass(Duration.ofMinutes(1));
+        assertThat(child.questions()).containsExactly("Task_ResolveFailure");
+        child.failsAt("Task_RebootHosts").answer("abandon");
+        run.endsAt("End_RebootAborted");
+
+        time.pass(Duration.ofMinutes(1));
+        assertThat(run.page("live").at("/cluster/button/runbook").asText()).isEqualTo("vxvm-rejoin");
+        assertThat(run.openChanges()).hasSameSizeAs(open());
     }
 }

@@ -10,7 +10,6 @@ import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.vxvm.steps.leave.LeaveFailureRule;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
@@ -45,20 +44,12 @@ final class RebootFailureRule implements DecisionRule {
     public void check(String runId, String choice, DecisionScope scope) {
         if (OF_LEAVE.contains(scope.step())) {
             leave.check(runId, choice, scope);
-        } else if (scope.step().equals(SharedSteps.REBOOT_HOSTS)) {
-            whyNot(runId, choice).ifPresent(why -> {
-                throw new DecisionRefused(why);
-            });
+        } else if (scope.step().equals(SharedSteps.REBOOT_HOSTS)
+                && choice.equals(Decision.SKIP)
+                && isRequested(runId)) {
+            throw new DecisionRefused("The node was asked to reboot and may still go down, so it must not rejoin yet."
+                    + " Try again, or abandon the run and bring the node back once you have checked it.");
         }
-    }
-
-    /** While a requested reboot is unproved, the question can only be about that reboot. */
-    @Override
-    public Optional<String> whyNot(String runId, String choice) {
-        return choice.equals(Decision.SKIP) && isRequested(runId)
-                ? Optional.of("The node was asked to reboot and may still go down, so it must not rejoin yet."
-                        + " Try again, or abandon the run and bring the node back once you have checked it.")
-                : Optional.empty();
     }
 
     private boolean isRequested(String runId) {

@@ -66,7 +66,7 @@ public final class ListWhatWasTaken implements JavaDelegate {
         return rows(record).stream().map(TakenThing::what).toList();
     }
 
-    public static String summary(LeaveRecord record) {
+    private static String summary(LeaveRecord record) {
         return rows(record).stream()
                 .map(row -> "%s (%s)".formatted(row.what(), row.state()))
                 .collect(Collectors.joining(", "));

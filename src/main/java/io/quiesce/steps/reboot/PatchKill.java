@@ -1,0 +1,98 @@
+package io.quiesce.steps.reboot;
+
+import static io.quiesce.steps.support.StepFailureReason.NO_EFFECT;
+import static io.quiesce.steps.support.StepFailureReason.PATCH_KILLED;
+
+import io.quiesce.command.Reading;
+import io.quiesce.command.Target;
+import io.quiesce.execution.api.Outcome;
+import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.hosts.RunningJob;
+import io.quiesce.lease.Leases;
+import io.quiesce.plan.OpenChange;
+import io.quiesce.runbooks.questions.DecisionRule;
+import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.transcript.Decisions;
+import io.quiesce.transcript.decisions.DecisionScope;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/** The only way in which Quiesce ends a patch: one person has chosen it, and another has confirmed it. Thread-safe. */
+@Component
+final class PatchKill implements DecisionRule {
+
+    private static final String KILL = "kill";
+    private static final String SKIPPING = "These nodes are not rebooted, and may be half patched. The run goes on.";
+
+    private final OpenChanges changes;
+    private final Decisions decisions;
+    private final Leases leases;
+
+    PatchKill(OpenChanges changes, Decisions decisions, Leases leases) {
+        this.changes = changes;
+        this.decisions = decisions;
+        this.leases = leases;
+    }
+
+    /**
+     * Kills the patches that two people have given up. The step then fails, so that they can repair the node before it
+     * is patched again. Returns empty if no such patch runs any more.
+     */
+    Optional<Outcome> ifConfirmed(StepContext context, String step) {
+        NodeProblems problems = new NodeProblems();
+        for (OpenChange patch : givenUp(context.runId())) {
+            Target target = new Target(context.lease().cluster(), patch.node());
+            if (hasEnded(context, target, patch)) {
+                continue;
+            }
+            context.runner().stop(target, patch.name());
+            if (hasEnded(context, target, patch)) {
+                changes.close(context, patch.node(), patch.kind(), patch.name());
+                problems.add(
+                        target,
+                        PATCH_KILLED,
+                        "the patch was killed, and packages may be half installed. Repair them; a retry patches again");
+            } else {
+                problems.add(target, NO_EFFECT, "the patch was to be killed, but has not been seen to end");
+            }
+        }
+        return problems.outcome(step, SKIPPING, failure -> failure);
+    }
+
+    /** A decision covers the nodes that it named, and no patch that began later. */
+    private List<OpenChange> givenUp(String runId) {
+        return decisions.confirmed(runId, KILL).stream()
+                .flatMap(decision -> patches(runId, decision.scope()).stream()
+                        .filter(patch -> patch.since().isBefore(decision.at())))
+                .map(OpenChanges.Entry::change)
+                .toList();
+    }
+
+    private List<OpenChanges.Entry> patches(String runId, DecisionScope scope) {
+        return changes.entries(leases.ofRun(runId).cluster()).stream()
+                .filter(entry -> entry.runId().equals(runId)
+                        && entry.change().is(OpenChange.PATCH)
+                        && scope.objects().contains(entry.change().node()))
+                .toList();
+    }
+
+    private static boolean hasEnded(StepContext context, Target target, OpenChange patch) {
+        return RunningJob.runs(target, patch.name(), context.runner()).equals(new Reading.Read<>(false));
+    }
+
+    @Override
+    public String task() {
+        return "Task_ResolveFailure";
+    }
+
+    @Override
+    public void check(String runId, String choice, DecisionScope scope) {
+        if (choice.equals(KILL)
+                && RebootNodes.PHASE.contains(scope.step())
+                && patches(runId, scope).isEmpty()) {
+            throw new DecisionRefused("No patch of this run is running on these nodes.");
+        }
+    }
+}
