@@ -36,6 +36,12 @@ public record StackFiles(ScriptFiles deployed, ScriptFiles shipped) {
         return deployed.textOf(name).or(() -> shipped.textOf(name));
     }
 
+    /** Whether a script of this name is one of the files of a stack. */
+    public static boolean isOne(String name) {
+        String file = name.substring(name.lastIndexOf('/') + 1);
+        return file.equals(DESCRIPTION) || MAY_STOP.matcher(file).matches();
+    }
+
     private static Optional<Script> mayStopIn(ScriptFiles files, String stack) {
         List<String> names = files.namesIn(folderOf(stack), MAY_STOP.asMatchPredicate());
         if (names.size() > 1) {

@@ -1,6 +1,7 @@
 package io.quiesce.runbooks.folder;
 
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.files.StackFiles;
 import io.quiesce.runbooks.folder.FolderFileContent.DecodedText;
 import io.quiesce.runbooks.folder.FolderFileContent.Unusable;
 import java.nio.file.Path;
@@ -65,10 +66,11 @@ final class FolderScripts {
         return diagrams.values();
     }
 
-    /** Reports each edited copy of a shipped script that takes no effect. Other unused files are nobody's loss. */
+    /** Reports each edited copy of a shipped script, and each file of a stack, that takes no effect. Other unused files are nobody's loss. */
     List<FolderRefusal> unused(List<FolderRunbook> runbooks, String why) {
         return own.keySet().stream()
-                .filter(name -> shipped.containsKey(name) && !shipped.get(name).equals(own.get(name)))
+                .filter(name ->
+                        shipped.containsKey(name) ? !shipped.get(name).equals(own.get(name)) : StackFiles.isOne(name))
                 .filter(name -> runbooks.stream().noneMatch(one -> one.files().containsKey(ScriptFiles.PLACE + name)))
                 .map(name -> FolderRefusal.ofFile(name, folder, why))
                 .toList();

@@ -87,6 +87,18 @@ class LintCommandTest {
     }
 
     @Test
+    void findsADescriptionOfAStackThatProtectsNothingForLackOfARunbook() throws IOException {
+        copy("ceph-shutdown", "ceph-mine", "mine.bpmn");
+        Path scripts = Files.createDirectories(folder.resolve("scripts/hosts"));
+        Files.writeString(scripts.resolve("stack.yml"), "packages: [shop-*]\n");
+
+        Session lint = Session.of("lint", folder.toString());
+
+        assertThat(lint.exitCode()).isEqualTo(1);
+        assertThat(lint.out()).contains("scripts/hosts/stack.yml");
+    }
+
+    @Test
     void checksStacksAndNodesOnlyAgainstAnInventory() throws IOException {
         edit(copy("hosts-shutdown", "hosts-a", "a.bpmn"), "sourceExpression=\"all\"", "sourceExpression=\"db\"");
         copy("ceph-shutdown", "ceph-b", "b.bpmn");

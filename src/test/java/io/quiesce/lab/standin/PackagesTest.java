@@ -27,6 +27,12 @@ class PackagesTest {
     }
 
     @Test
+    void aDryRunNamesTheKernelAndInstallsNothing() {
+        assertThat(lab.output("ovs-m1", "apt-get -s dist-upgrade")).contains("Inst linux-image-");
+        assertThat(lab.on("ovs-m1", "cat /var/run/reboot-required").code()).isEqualTo(1);
+    }
+
+    @Test
     void failsAndNamesAPackageThatIsNotInstalled() {
         var answer = lab.on("ovs-b1", QUERY + "'openvstorage*' rabbitmq-server");
 
