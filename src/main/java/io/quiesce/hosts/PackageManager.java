@@ -51,7 +51,7 @@ public enum PackageManager {
             out=$(dnf needs-restarting -r 2>&1) && exit 1
             printf '%s\\n' "$out"
             case $out in *'Reboot is required'*) exit 0 ;; esac
-            echo 'dnf needs-restarting -r has failed. Is dnf-plugins-core installed?' >&2; exit 2
+            echo 'dnf needs-restarting -r has failed; it needs dnf-plugins-core' >&2; exit 2
             """),
 
     ZYPPER(

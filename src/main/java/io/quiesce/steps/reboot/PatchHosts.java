@@ -220,7 +220,7 @@ final class PatchHosts implements Step {
                 problems.add(
                         target,
                         TIMED_OUT,
-                        "the patch command has not ended within %s and may go on; a retry waits for it again"
+                        "the patch command has not ended within %s. A retry waits for it again; it also keeps running if you skip or abandon"
                                 .formatted(Durations.text(timeout)));
             }
         }

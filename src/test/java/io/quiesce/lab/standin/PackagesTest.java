@@ -3,7 +3,12 @@ package io.quiesce.lab.standin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.Part;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.Patch;
+import io.quiesce.hosts.RebootNeed;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +35,31 @@ class PackagesTest {
     void aDryRunNamesTheKernelAndInstallsNothing() {
         assertThat(lab.output("ovs-m1", "apt-get -s dist-upgrade")).contains("Inst linux-image-");
         assertThat(lab.on("ovs-m1", "cat /var/run/reboot-required").code()).isEqualTo(1);
+    }
+
+    @Test
+    void everyStackAnswersTheProbesBeforeAPatch() {
+        CommandRunner veritas =
+                PretendedCluster.vxLab(directory.resolve("vxLab")).runner();
+        CommandRunner ceph =
+                PretendedCluster.cephLab(directory.resolve("cephLab")).runner();
+        Target cephHost = new Target("ceph-lab", "ce-1");
+
+        assertThat(Patch.installed(new Target("vx-lab", "vx-1"), List.of("VRTS*"), veritas)
+                        .orElseThrow())
+                .contains("VRTSvxvm 8.0.2.0000-RHEL8");
+        assertThat(Patch.installed(new Target("ovs-lab", "ovs-m1"), List.of("volumedriver-*"), lab.runner())
+                        .orElseThrow())
+                .contains("volumedriver-base 5.5.0.0");
+        assertThat(Patch.installed(cephHost, List.of("bash"), ceph).orElseThrow())
+                .hasSize(1);
+        assertThat(Patch.preview(cephHost, List.of("linux-*"), ceph)
+                        .orElseThrow()
+                        .touched()
+                        .orElseThrow())
+                .hasSize(1);
+        assertThat(RebootNeed.ask(cephHost, "auto", ceph).orElseThrow().isNeeded())
+                .isFalse();
     }
 
     @Test
