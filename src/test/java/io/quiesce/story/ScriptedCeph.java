@@ -15,7 +15,7 @@ import java.util.Map;
  * The Ceph hosts ce-1 to ce-4, and the application ledger on ce-c1. Each script succeeds unless the story says
  * otherwise. What the scripts do to a cluster is shown in the lab.
  */
-public final class ScriptedCeph extends ScriptedCluster {
+public class ScriptedCeph extends ScriptedCluster {
 
     public static final List<String> SERVERS = List.of("ce-1", "ce-2", "ce-3", "ce-4");
 
@@ -31,8 +31,8 @@ public final class ScriptedCeph extends ScriptedCluster {
         on(FOLDER + ".*", (node, line) -> {
             lines.add(line.substring(FOLDER.length()));
             String script = line.substring(FOLDER.length(), line.indexOf(".py"));
-            String withArguments = script + line.substring(line.indexOf(".py") + ".py".length());
-            return answer(answers.containsKey(withArguments) ? withArguments : script);
+            String arguments = line.substring(line.indexOf(".py") + ".py".length()).replace("'", "").strip();
+return script(node, script, arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
         });
     }
 
@@ -63,9 +63,11 @@ public final class ScriptedCeph extends ScriptedCluster {
         return result;
     }
 
-    private CommandResult answer(String script) {
-        if (answers.containsKey(script)) {
-            return answers.get(script);
+    /** Answers one call of a script on this node. */
+    protected CommandResult script(String node, String script, List<String> arguments) {
+        CommandResult given = answers.getOrDefault(script + " " + String.join(" ", arguments), answers.get(script));
+        if (given != null) {
+            return given;
         }
         if (!script.matches("(check|list|may|wait)-.*")) {
             changed("run", script);
