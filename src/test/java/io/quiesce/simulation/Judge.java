@@ -128,7 +128,10 @@ final class Judge {
         Hazards hazards = new Hazards(
                 each(one -> standing(atBegin.needs(), one, world.model.needs(one))),
                 each(one -> standing(atBegin.losses(), one, losses(one))));
-        Set<String> drained = world.ours().keySet().stream().map(Outage::node).collect(Collectors.toSet());
+        Set<String> drained = world.ours().keySet().stream()
+                .filter(world.model::isDrain)
+                .map(Outage::node)
+                .collect(Collectors.toSet());
         return new Sending(step, node, command.line(), hazards, busy, drained);
     }
 

@@ -46,6 +46,11 @@ interface Model {
         return change.startsWith("halt ") ? List.of(node) : List.of();
     }
 
+    /** Whether this outage has taken its node out of service already. A mere flag has not. */
+    default boolean isDrain(Outage outage) {
+        return true;
+    }
+
     /** The node whose failure matters most while this one is worked on. */
     default String peer(String node) {
         return nodes().get(nodes().indexOf(node) == 0 ? 1 : 0);

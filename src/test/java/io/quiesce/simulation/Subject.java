@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 
 /** A stack or site that the simulation covers. */
 enum Subject {
-    HOSTS(HostsModel::new);
+    HOSTS(HostsModel::new),
+    CEPH(CephModel::new);
 
     private final Function<Clock, Model> models;
 

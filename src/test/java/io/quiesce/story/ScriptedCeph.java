@@ -31,8 +31,10 @@ public class ScriptedCeph extends ScriptedCluster {
         on(FOLDER + ".*", (node, line) -> {
             lines.add(line.substring(FOLDER.length()));
             String script = line.substring(FOLDER.length(), line.indexOf(".py"));
-            String arguments = line.substring(line.indexOf(".py") + ".py".length()).replace("'", "").strip();
-return script(node, script, arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
+            String arguments = line.substring(line.indexOf(".py") + ".py".length())
+                    .replace("'", "")
+                    .strip();
+            return script(node, script, arguments.isEmpty() ? List.of() : List.of(arguments.split(" ")));
         });
     }
 
