@@ -84,6 +84,8 @@ class CephSeriesStoriesIT extends SeriesStory<ScriptedCeph> {
                 start(RUNBOOK, Map.of("onlyNodes", "ce-4", "patch", true)).approve();
         child(run, "ce-4").failsAt("Task_RebootHosts").answer("abandon");
         StoryRun.Question question = run.failsAt("Task_RunSeries", "ce-4");
+        assertThat(run.page("live").at("/cluster/openChanges").findValuesAsText("phrase"))
+                .containsExactlyInAnyOrder("noout is set", "Ceph daemons are stopped");
         hosts.fix("ce-4", Fault.BOOT_UNFINISHED);
 
         question.answer("retry");

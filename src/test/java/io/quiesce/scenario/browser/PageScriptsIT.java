@@ -125,11 +125,17 @@ class PageScriptsIT {
                         const problems = [{ runbook: 'start', node: 'm1' }, { runbook: 'start', node: 'm2' }, null].map(remedy =>
                           ({ status: 'WARNING', sentence: 'It is off.', nodes: [], since: at, advice: 'Switch it on.', remedy }));
                         const cluster = { state: { problems, passed: [], nodes: {} }, leads: true, cautions: [], others: [],
+                          openChanges: [{ node: 'm1', kind: 'patch', phrase: 'a patch is still running', since: at }],
                           button: { label: 'Start m1', runbook: 'start', node: 'm1' } };
                         showAnswer({ answer: { word: '', headline: '', todo: '' }, cluster, nodes: [], run: { started: at }, tasks: [] }, {});
                         return [...document.querySelectorAll('#cautions, [data-label=Remedy]')].map(each => each.textContent);
                         """))
-                .isEqualTo(List.of("", "Use “Start m1” above. Switch it on.", "Switch it on.", "Switch it on."));
+                .isEqualTo(List.of(
+                        "",
+                        "Use “Start m1” above. Switch it on.",
+                        "Switch it on.",
+                        "Switch it on.",
+                        "Wait for its end. The next check of the cluster sees it."));
     }
 
     /** A run of two processes, the second of which a step of the first has called. */
