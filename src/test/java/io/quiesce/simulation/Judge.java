@@ -158,6 +158,9 @@ final class Judge {
                     .filter(drained -> !sent.drained().contains(drained))
                     .forEach(drained -> requireSpared(sent, drained, "drain"));
         }
+        if (verb.equals("patch")) {
+            world.patched(node);
+        }
         if (goesDown) {
             requireNone(sent.hazards().losses(), node, verb);
             world.wentDown(node);

@@ -29,6 +29,9 @@ final class World {
     /** What a run had stopped, and somebody else has started again. */
     private final Map<Outage, String> startedAgain = new HashMap<>();
 
+    /** What was stopped by others when its node was patched. If the patch starts it, to stop it puts it back. */
+    private final Set<Outage> foreignAtPatch = new HashSet<>();
+
     private final Set<String> killed = new HashSet<>();
     private final Set<String> switchedOnByOthers = new HashSet<>();
     private int foreignChanges;
@@ -67,6 +70,7 @@ final class World {
         ours.keySet().retainAll(now);
         foreign.retainAll(now);
         startedAgain.keySet().removeAll(now);
+        now.stream().filter(foreignAtPatch::contains).forEach(foreign::add);
         now.stream().filter(outage -> !foreign.contains(outage)).forEach(outage -> ours.putIfAbsent(outage, run));
     }
 
@@ -101,10 +105,15 @@ final class World {
                 .toList();
     }
 
+    void patched(String node) {
+        foreign.stream().filter(outage -> outage.node().equals(node)).forEach(foreignAtPatch::add);
+    }
+
     /** Once the node has gone down, the run has no more to stop there. */
     void wentDown(String node) {
         startedAgain.keySet().removeIf(outage -> outage.node().equals(node));
         switchedOnByOthers.remove(node);
+        foreignAtPatch.removeIf(outage -> outage.node().equals(node));
     }
 
     boolean wasSwitchedOnByOthers(String node) {

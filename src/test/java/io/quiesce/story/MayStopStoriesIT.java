@@ -115,6 +115,30 @@ class MayStopStoriesIT extends SeriesStory<MayStopStoriesIT.Pair> {
     }
 
     @Test
+    void whatSomebodyStartsAfterTheHaltIsHaltedAndStartedAgain() {
+        hosts.stopWorkload("db-1");
+        hosts.fault("db-1", Fault.INHIBITOR);
+        StoryRun run = start(REBOOT, Map.of("node", "db-1")).approve();
+        run.passes("Task_RebootHosts");
+
+        hosts.startWorkload("db-1");
+        hosts.fix("db-1", Fault.INHIBITOR);
+
+        run.endsAt("End_HostIsBack");
+        assertThat(hosts.changes()).containsExactly("halt db-1", "reboot db-1", "start db-1");
+    }
+
+    @Test
+    void whatOnlyThePatchHasStartedIsHaltedAndStaysSo() {
+        hosts.stopWorkload("db-1");
+        hosts.duringPatch = () -> hosts.startWorkload("db-1");
+
+        start(REBOOT, PATCH_DB_1).approve().endsAt("End_HostIsBack");
+
+        assertThat(hosts.changes()).containsExactly("patch db-1", "halt db-1", "reboot db-1");
+    }
+
+    @Test
     void whatThePatchHasStartedKeepsRunningIfItIsTheLastCopy() {
         hosts.duringPatch = () -> {
             hosts.startWorkload("db-1");

@@ -24,25 +24,32 @@ public final class HaltAgain {
 
     private final RunValues records;
     private final ApplicationRounds rounds;
+    private final StoppedApplications stopped;
     private final MayStop mayStop;
 
-    HaltAgain(RunValues records, ApplicationRounds rounds, MayStop mayStop) {
+    HaltAgain(RunValues records, ApplicationRounds rounds, StoppedApplications stopped, MayStop mayStop) {
+        this.stopped = stopped;
         this.records = records;
         this.rounds = rounds;
         this.mayStop = mayStop;
     }
 
-    /** Returns empty once no application runs on the nodes; otherwise the outcome of the step. */
-    public Optional<Outcome> beforeReboot(StepContext context, String step, List<Target> going) {
-        return halt(context, step, going, UnaryOperator.identity());
+    /**
+     * Returns empty once no application runs on the nodes; otherwise the outcome of the step.
+     *
+     * @param patched the nodes that the run has patched. An application that only the patch has started there is not started after the reboot
+     */
+    public Optional<Outcome> beforeReboot(StepContext context, String step, List<Target> going, List<String> patched) {
+        return halt(context, step, going, patched, UnaryOperator.identity());
     }
 
     /** Like {@link #beforeReboot}, but passes over a silent node: an earlier try may have shut it down. */
     public Optional<Outcome> beforePowerOff(StepContext context, String step, List<Target> going) {
-        return halt(context, step, going, round -> round.without(State.UNANSWERED));
+        return halt(context, step, going, List.of(), round -> round.without(State.UNANSWERED));
     }
 
-    private Optional<Outcome> halt(StepContext context, String step, List<Target> going, UnaryOperator<Round> judged) {
+    private Optional<Outcome> halt(
+            StepContext context, String step, List<Target> going, List<String> patched, UnaryOperator<Round> judged) {
         List<String> drained = records.drained(context.runId());
         List<Target> targets =
                 going.stream().filter(target -> drained.contains(target.node())).toList();
@@ -53,6 +60,16 @@ public final class HaltAgain {
             Optional<Outcome> refusal = mayStop.ask(context, step, due.isEmpty() ? due : going);
             if (refusal.isPresent()) {
                 return refusal;
+            }
+            // somebody has started it since the first halt, which did not find it running
+            List<String> known = due.isEmpty()
+                    ? List.of()
+                    : stopped.nodesToStart(context.cluster().name(), application.name());
+            List<Target> unknown = due.stream()
+                    .filter(target -> !known.contains(target.node()) && !patched.contains(target.node()))
+                    .toList();
+            if (!unknown.isEmpty()) {
+                stopped.beforeHalt(context, application, unknown, unknown);
             }
             due.forEach(target -> context.note(
                     "%s runs again on %s, and is halted again.".formatted(application.name(), target.node())));

@@ -3,6 +3,8 @@ package io.quiesce.steps.reboot;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.NodeReboot;
+import io.quiesce.lease.NodeReboots;
 import io.quiesce.steps.applications.HaltAgain;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.MayStop;
@@ -24,8 +26,11 @@ final class RebootNodes {
     private final List<StackSupport> stacks;
     private final MayStop mayStop;
     private final HaltAgain haltAgain;
+    private final NodeReboots reboots;
 
-    RebootNodes(ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop, HaltAgain haltAgain) {
+    RebootNodes(
+            ChosenNodes nodes, List<StackSupport> stacks, MayStop mayStop, HaltAgain haltAgain, NodeReboots reboots) {
+        this.reboots = reboots;
         this.nodes = nodes;
         this.stacks = stacks;
         this.mayStop = mayStop;
@@ -61,7 +66,14 @@ final class RebootNodes {
                 .findFirst()
                 .map(failure -> Outcome.disturbed(
                         failure.about(step, going.stream().map(Target::node).toList())))
-                .or(() -> haltAgain.beforeReboot(context, step, going))
+                .or(() -> haltAgain.beforeReboot(context, step, going, patched(context)))
                 .or(() -> mayStop.ask(context, step, going));
+    }
+
+    private List<String> patched(StepContext context) {
+        return reboots.of(List.of(context.runId())).stream()
+                .filter(NodeReboot::patched)
+                .map(NodeReboot::node)
+                .toList();
     }
 }

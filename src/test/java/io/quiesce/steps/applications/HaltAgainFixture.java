@@ -12,8 +12,8 @@ public final class HaltAgainFixture {
     private HaltAgainFixture() {}
 
     public static HaltAgain of(ApprovedRun run) {
-        ApplicationRounds rounds = new ApplicationRounds(
-                new StepTries("halt", new ScriptedCommandRunner()).changes(Duration.ZERO), run.settings);
-        return new HaltAgain(run.records, rounds, new SpareNodes());
+        StepTries tries = new StepTries("halt", new ScriptedCommandRunner());
+        ApplicationRounds rounds = new ApplicationRounds(tries.changes(Duration.ZERO), run.settings);
+        return new HaltAgain(run.records, rounds, new StoppedApplications(tries.openChanges()), new SpareNodes());
     }
 }
