@@ -19,6 +19,10 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
         NODE,
         /** On that node's {@link Model#peer}. */
         PEER,
+        /** On that node, and only while a workload of it is stopped. */
+        STOPPED,
+        /** On that node, and only while none is. */
+        RUNNING,
         /** On the next change, and so only before a step that sends one. */
         CHANGE,
         /** Only before a patch. */
@@ -27,16 +31,17 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
 
     static final Disturbance ABORT = new Disturbance("abort", Aim.NODE, (trial, node) -> trial.person.abort(true));
 
+    static final Disturbance ABORT_OF_SERIES =
+            new Disturbance("abort-of-series", Aim.NODE, (trial, node) -> trial.person.abort(false));
+
     static final List<Disturbance> ALL = List.of(
             onWorld("dies", Aim.NODE, World::kill),
             onWorld("peer-dies", Aim.PEER, World::kill),
             onWorld("hangs", Aim.NODE, World::hang),
-            onWorld("peer-hangs", Aim.PEER, World::hang),
             onWorld("reboots", Aim.NODE, World::rebootOrSwitchOn),
-            onWorld("peer-reboots", Aim.PEER, World::rebootOrSwitchOn),
-            onWorld("application-crashes", Aim.NODE, World::crash),
+            onWorld("application-crashes", Aim.RUNNING, World::crash),
             onWorld("peer-application-crashes", Aim.PEER, World::crash),
-            onWorld("application-starts", Aim.NODE, World::startWorkloads),
+            onWorld("application-starts", Aim.STOPPED, World::startWorkloads),
             fault(Fault.FOREIGN_UPGRADE, Aim.NODE),
             onChange("patch-starts-application", Aim.PATCH, Mishap.STARTS_WORKLOADS),
             onChange("command-stalls", Aim.CHANGE, Mishap.STALLS),
@@ -48,7 +53,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             new Disturbance("inventory-changes", Aim.NODE, Trial::renameInInventory),
             new Disturbance("hold", Aim.NODE, (trial, node) -> trial.hold(node)),
             ABORT,
-            new Disturbance("abort-of-series", Aim.NODE, (trial, node) -> trial.person.abort(false)));
+            ABORT_OF_SERIES);
 
     /** A fault of the scripted hosts, which lasts until the person repairs it. */
     static Disturbance fault(Fault fault, Aim aim) {

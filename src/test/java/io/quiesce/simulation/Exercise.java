@@ -14,4 +14,8 @@ record Exercise(String name, String runbook, Map<String, Object> values, Runnabl
     Exercise(String name, String runbook, Map<String, Object> values) {
         this(name, runbook, values, () -> {});
     }
+
+    boolean isSeries() {
+        return runbook.matches(".*-rolling-.*|site-.*");
+    }
 }

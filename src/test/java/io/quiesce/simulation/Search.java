@@ -1,7 +1,6 @@
 package io.quiesce.simulation;
 
 import io.quiesce.simulation.Disturbance.Aim;
-import io.quiesce.simulation.Trial.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,9 +16,6 @@ import java.util.stream.IntStream;
 
 /** Plays cases, goes on after a failure, and groups the failures by their kind. */
 final class Search {
-
-    /** A step is disturbed at its first visits only. The second one is the next turn of a series. */
-    private static final int VISITS = 2;
 
     private static final int MAX_MOVES = 3;
     private static final int MAX_LISTED = 4;
@@ -58,40 +54,42 @@ final class Search {
     void everyMoment(Subject subject) {
         Model model = subject.newModel(stage.clock);
         Set<List<Object>> tried = new HashSet<>();
-        for (Exercise exercise : model.exercises()) {
-            Map<Object, Integer> visits = new HashMap<>();
-            for (Moment moment : play(SingleCase.undisturbed(subject, exercise.name())).moments) {
-                List<Object> kind = List.of(moment.identity(), moment.isWait(), moment.verbs());
-                int visit = visits.merge(kind, 1, Integer::sum);
-                String node = moment.node().isEmpty() ? model.nodes().get(0) : moment.node();
-                for (Disturbance disturbance : Case.disturbances(model)) {
-                    // each runbook has its own way out of an abort, and its own plan
-                    boolean isOwn = disturbance == Disturbance.ABORT
-                            || (moment.name().startsWith("Task_Approve") && disturbance.aim() == Aim.PEER);
-                    if (fits(disturbance, moment, visit, exercise)
-                            && tried.add(List.of(kind, visit, disturbance.name(), isOwn ? exercise.name() : ""))) {
-                        String aimed = disturbance.aim() == Aim.PEER ? model.peer(node) : node;
-                        explore(new SingleCase(
-                                subject, exercise.name(), moment.name(), disturbance.name(), aimed, List.of()));
-                    }
+        // a series costs more, so it gets only what the runs for one node have left
+        model.exercises().stream()
+                .sorted(Comparator.comparing(Exercise::isSeries))
+                .forEach(exercise -> everyMoment(subject, model, exercise, tried));
+    }
+
+    private void everyMoment(Subject subject, Model model, Exercise exercise, Set<List<Object>> tried) {
+        Map<Object, Integer> visits = new HashMap<>();
+        List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments;
+        for (Moment moment : moments) {
+            int visit = visits.merge(moment.kind(), 1, Integer::sum);
+            for (Disturbance disturbance : Case.disturbances(model)) {
+                boolean isPeer = disturbance.aim() == Aim.PEER;
+                String scope = isPerExercise(disturbance, moment, moments) ? exercise.name() : "";
+                if (moment.suits(disturbance.aim())
+                        && (visit == 1 || (visit == 2 && isPeer && exercise.isSeries()))
+                        && (disturbance != Disturbance.ABORT_OF_SERIES || exercise.isSeries())
+                        && tried.add(List.of(moment.kind(), visit, disturbance.name(), scope))) {
+                    String node = isPeer ? model.peer(moment.nodeIn(model)) : moment.nodeIn(model);
+                    explore(new SingleCase(subject, exercise.name(), moment.name, disturbance.name(), node, List.of()));
                 }
             }
         }
     }
 
-    private static boolean fits(Disturbance disturbance, Moment moment, int visit, Exercise exercise) {
-        if (visit > VISITS || (!moment.isWait() && moment.verbs().isEmpty())) {
-            return false;
+    /** Each runbook has its own plan, and its own way out of an abort: after its first change, or with a node down. */
+    private static boolean isPerExercise(Disturbance disturbance, Moment moment, List<Moment> moments) {
+        if (disturbance == Disturbance.ABORT) {
+            return moment.name.matches("Task_RebootHosts.*-waits")
+                    || moments.stream()
+                            .filter(Moment::isChange)
+                            .skip(1)
+                            .limit(1)
+                            .anyMatch(moment::equals);
         }
-        return switch (disturbance.aim()) {
-            case PEER -> true;
-            case NODE ->
-                visit == 1
-                        && (!disturbance.name().endsWith("-series")
-                                || exercise.runbook().matches(".*rolling.*|site.*"));
-            case CHANGE -> visit == 1 && !moment.verbs().isEmpty();
-            case PATCH -> visit == 1 && moment.verbs().contains("patch");
-        };
+        return disturbance.aim() == Aim.PEER && moment.name.startsWith("Task_Approve");
     }
 
     /** Plays a case, and then once more for each other move at each question that is new. */

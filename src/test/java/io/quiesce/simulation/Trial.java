@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -24,9 +23,6 @@ final class Trial {
 
     /** A seed that has struck this often lets the cluster recover. */
     private static final int MAX_BLOWS = 4;
-
-    /** A moment that the search can disturb, with the verbs of the changes that its step went on to make. */
-    record Moment(String name, String identity, String node, boolean isWait, Set<String> verbs) {}
 
     final Case played;
     final World world;
@@ -107,7 +103,7 @@ final class Trial {
     }
 
     private void reach(String moment, String identity, String node, boolean isWait) {
-        moments.add(new Moment(moment, identity, node, isWait, new TreeSet<>()));
+        moments.add(new Moment(moment, identity, node, isWait, world.model.outages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
@@ -121,10 +117,7 @@ final class Trial {
 
     private void changed(String node, String change) {
         tell("%s: %s (%s)".formatted(node, change, step.step()));
-        Moment last = moments.remove(moments.size() - 1);
-        last.verbs().add(change.startsWith("run ") ? change : change.split(" ")[0]);
-        moments.add(new Moment(
-                last.name(), last.identity(), last.node().isEmpty() ? node : last.node(), last.isWait(), last.verbs()));
+        moments.get(moments.size() - 1).changed(node, change);
     }
 
     private boolean isReal(String run) {

@@ -1,0 +1,59 @@
+package io.quiesce.simulation;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A point at which a case can be disturbed: the beginning of a step, its first poll, or a question. */
+final class Moment {
+
+    /** Such as {@code Task_PatchHosts-2}, for the second visit of that step. */
+    final String name;
+
+    private final String identity;
+    private final boolean isWait;
+    private final Set<Outage> outages;
+    private final Set<String> verbs = new TreeSet<>();
+    private String node;
+
+    /** @param node empty if the run is about a whole cluster */
+    Moment(String name, String identity, String node, boolean isWait, Set<Outage> outages) {
+        this.name = name;
+        this.identity = identity;
+        this.node = node;
+        this.isWait = isWait;
+        this.outages = outages;
+    }
+
+    /** Notes a change that the step went on to make. */
+    void changed(String on, String change) {
+        verbs.add(change.startsWith("run ") ? change : change.split(" ")[0]);
+        node = node.isEmpty() ? on : node;
+    }
+
+    /** The same for the same change or wait in another turn or runbook. */
+    List<Object> kind() {
+        return List.of(identity, isWait, verbs);
+    }
+
+    String nodeIn(Model model) {
+        return node.isEmpty() ? model.nodes().get(0) : node;
+    }
+
+    boolean isChange() {
+        return !verbs.isEmpty();
+    }
+
+    /** Whether a disturbance with this aim can do anything here. */
+    boolean suits(Disturbance.Aim aim) {
+        boolean isStopped = outages.stream()
+                .anyMatch(outage -> outage.isWorkload() && outage.node().equals(node));
+        return switch (aim) {
+            case NODE, PEER -> isWait || isChange();
+            case STOPPED -> (isWait || isChange()) && isStopped;
+            case RUNNING -> (isWait || isChange()) && !isStopped;
+            case CHANGE -> isChange();
+            case PATCH -> verbs.contains("patch");
+        };
+    }
+}
