@@ -48,6 +48,7 @@ final class Person {
     private final Set<String> seenTasks = new HashSet<>();
     private String lastRun = "";
     private int advisedRuns;
+    private boolean isStuck;
 
     Person(Stage stage, Trial trial) {
         this.stage = stage;
@@ -59,21 +60,21 @@ final class Person {
         if (!start(exercise.runbook(), exercise.values())) {
             throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
         }
-        for (int stop = 0; stop < MAX_STOPS && trial.violations.isEmpty(); stop++) {
+        for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
             stage.time.runUntil(() -> !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty());
             trial.wire.catchUp();
             trial.judgeLastWords();
             if (!broken().isEmpty()) {
-                trial.report(new Violation("a step broke", String.join("; ", broken())));
+                giveUp("a step broke", String.join("; ", broken()));
             } else if (!tasks().isEmpty()) {
                 meet(tasks().get(0));
             } else if (!runs().isEmpty()) {
                 repair();
-            } else if (trial.violations.isEmpty() && !goOn(exercise)) {
+            } else if (!goOn(exercise)) {
                 return;
             }
         }
-        if (trial.violations.isEmpty()) {
+        if (!isStuck) {
             stuck("the advice leads in a circle");
         }
     }
@@ -194,8 +195,7 @@ final class Person {
                                 .formatted(run, question.path("task").asText()),
                         values);
         if (!answer.ok()) {
-            trial.report(new Violation(
-                    "an offered answer was refused: %s at %s".formatted(choice, element), answer.message()));
+            giveUp("an offered answer was refused: %s at %s".formatted(choice, element), answer.message());
         }
     }
 
@@ -295,7 +295,12 @@ final class Person {
     }
 
     private boolean stuck(String why) {
-        trial.report(new Violation("the cluster does not come back: " + why, flaws().toString()));
+        giveUp("the cluster does not come back: " + why, flaws().toString());
         return false;
+    }
+
+    private void giveUp(String kind, String detail) {
+        trial.report(new Violation(kind, detail));
+        isStuck = true;
     }
 }

@@ -37,9 +37,13 @@ final class Search {
         played++;
         List<String> kinds =
                 trial.violations.stream().map(Violation::kind).distinct().toList();
+        boolean isNew = kinds.stream().anyMatch(kind -> !failures.containsKey(next.subject() + ": " + kind));
         kinds.forEach(kind -> failures.computeIfAbsent(next.subject() + ": " + kind, any -> new ArrayList<>())
                 .add(trial));
         System.out.printf("simulation %4d s  %s %s%n", seconds(), next, kinds.isEmpty() ? "" : kinds);
+        if (isNew) {
+            System.out.println(trial.story());
+        }
         return trial;
     }
 
