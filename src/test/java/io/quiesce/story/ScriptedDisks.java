@@ -44,11 +44,20 @@ public final class ScriptedDisks {
         failed.remove(disk);
     }
 
+    /** Whether the disk's mirrors went with its node, and are not current yet. */
+    public synchronized boolean isDetached(String disk) {
+        return hosts.timeOn(disk).isBefore(currentFrom.getOrDefault(disk, Instant.MIN));
+    }
+
+    /** Completes the attach of the disk's mirrors, if its node has joined. */
+    public synchronized void reattach(String disk) {
+        currentFrom.computeIfPresent(disk, (name, from) -> from.equals(Instant.MAX) ? from : Instant.MIN);
+    }
+
     /** The disks whose mirrors are current. */
     public synchronized List<String> current() {
         return hosts.nodes().stream()
-                .filter(disk -> !failed.contains(disk))
-                .filter(disk -> !hosts.timeOn(disk).isBefore(currentFrom.getOrDefault(disk, Instant.MIN)))
+                .filter(disk -> !failed.contains(disk) && !isDetached(disk))
                 .toList();
     }
 

@@ -61,6 +61,11 @@ public final class ScriptedVcs extends ScriptedVxvm {
         frozen.remove(group);
     }
 
+    /** @param node empty to take oradb offline */
+    public synchronized void moveDatabaseByHand(String node) {
+        databaseNode = node;
+    }
+
     /** Gives oradb an agent that does not tell which programs it stops. */
     public synchronized void hideProgramsOfDatabase() {
         databaseType = "Application";
@@ -97,6 +102,12 @@ public final class ScriptedVcs extends ScriptedVxvm {
     }
 
     private CommandResult moveDatabase(String verb, String node, String destination) {
+        if (!destination.isEmpty() && !isMounted(destination)) {
+            return exits(
+                    1,
+                    "VCS WARNING V-16-1-10163 Group dependency is not met if group oradb goes online on system "
+                            + destination);
+        }
         if (!has(databaseNode, Fault.GROUP_DOES_NOT_STOP)) {
             databaseNode = destination;
         }

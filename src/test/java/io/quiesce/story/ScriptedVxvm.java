@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * CVM without a cluster monitor on vb-1, the master, and vb-2. Both have datadg/datavol mounted at /data. The application
@@ -27,12 +28,16 @@ public class ScriptedVxvm extends ScriptedCluster {
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> mounted = new HashSet<>(nodes());
     private final Set<String> withCfs = new HashSet<>(nodes());
+    private final Set<String> leftCleanly = new HashSet<>();
     private final Map<String, String> reasons = new HashMap<>();
     private final ScriptedDisks disks = new ScriptedDisks(this);
     private String master = "vb-1";
     private String primary = "vb-1";
     private int reconfigurations;
     private Instant lastLeave = Instant.EPOCH;
+    private Duration resyncTakes = Duration.ZERO;
+    private Instant resyncEnds = Instant.MIN;
+    private int resyncs;
 
     public ScriptedVxvm(Clock clock) {
         super("vx", clock, "vb-1", "vb-2");
@@ -73,12 +78,32 @@ public class ScriptedVxvm extends ScriptedCluster {
         return members.contains(node);
     }
 
+    /** From now on, the volumes are resynchronised for this long when a node goes down with one of them open. */
+    public synchronized void resyncAfterCrashes(Duration duration) {
+        resyncTakes = duration;
+    }
+
+    /** Whether the node is out because it was asked to leave, and no resynchronisation followed. */
+    public synchronized boolean hasLeftCleanly(String node) {
+        return leftCleanly.contains(node);
+    }
+
+    /** Whether the node has closed the GAB ports of CFS, VCS and CVM. */
+    public synchronized boolean hasClosedPorts(String node) {
+        return !withCfs.contains(node) && !runsMonitor(node) && !isMember(node);
+    }
+
     public synchronized void makeMasterByHand(String node) {
         master = node;
     }
 
     public synchronized void joinByHand(String node) {
+        if (members.isEmpty()) {
+            master = node;
+            primary = node;
+        }
         members.add(node);
+        leftCleanly.remove(node);
         disks.joined(node);
         withCfs.add(node);
         reasons.remove(node);
@@ -116,11 +141,22 @@ public class ScriptedVxvm extends ScriptedCluster {
     public void catchUp() {
         for (String node : List.copyOf(members)) {
             if (!isUp(node)) {
-                takeOut(node, "");
+                crash(node);
             } else if (leaving.contains(node) && !isAnyVolumeOpen(node) && !anyHas(Fault.OTHER_RECONFIGURATION)) {
                 takeOut(node, CLEAN_LEAVE);
             }
         }
+        if (!isUp("vb-2") && runs("batch")) {
+            stopWorkload("batch");
+        }
+    }
+
+    private void crash(String node) {
+        if (isAnyVolumeOpen(node) && !resyncTakes.isZero()) {
+            resyncEnds = timeOn(node).plus(resyncTakes);
+            resyncs++;
+        }
+        takeOut(node, "");
     }
 
     @Override
@@ -141,6 +177,11 @@ public class ScriptedVxvm extends ScriptedCluster {
         List.of(members, leaving, mounted).forEach(set -> set.remove(node));
         disks.left(node);
         reasons.put(node, reason);
+        if (reason.equals(CLEAN_LEAVE)
+                && Stream.of(Fault.RESYNC, Fault.BRIEF_RESYNC, Fault.SLOW_RESYNC)
+                        .noneMatch(this::anyHas)) {
+            leftCleanly.add(node);
+        }
         lastLeave = timeOn(node);
         reconfigurations++;
         members.forEach(survivor -> {
@@ -150,8 +191,15 @@ public class ScriptedVxvm extends ScriptedCluster {
     }
 
     public final CommandResult mount(String node) {
-        mounted.add(node);
+        if (!isMember(node)) {
+            return exits(1, "UX:vxfs mount.vxfs: ERROR: V-3-20002: cannot access /dev/vx/dsk/datadg/datavol");
+        }
+        mountByHand(node);
         return changed("mount", node);
+    }
+
+    public synchronized void mountByHand(String node) {
+        mounted.add(node);
     }
 
     private CommandResult unmount(String node) {
@@ -170,7 +218,9 @@ public class ScriptedVxvm extends ScriptedCluster {
         if (has(node, Fault.REFUSES_TO_LEAVE) && isAnyVolumeOpen(node)) {
             return exits(1, "VxVM vxclustadm ERROR V-5-1-9010 Node leave failed: shared volumes are open");
         }
-        leaving.add(node);
+        if (isMember(node)) {
+            leaving.add(node);
+        }
         catchUp();
         return changed("leave", node);
     }
@@ -318,12 +368,14 @@ public class ScriptedVxvm extends ScriptedCluster {
 
     private String recoveredBlocks() {
         boolean recovered = members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.BRIEF_RESYNC));
-        return "READ-WRITEBACK\nTYP NAME OPERATIONS BLOCKS\nvol datavol 0 0\nvol journal "
-                + (recovered ? "8 4096" : "0 0");
+        int count = resyncs + (recovered ? 1 : 0);
+        return "READ-WRITEBACK\nTYP NAME OPERATIONS BLOCKS\nvol datavol 0 0\nvol journal %d %d"
+                .formatted(8 * count, 4096 * count);
     }
 
-    private boolean needsRecovery() {
-        return members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC));
+    public synchronized boolean needsRecovery() {
+        return timeOn(master).isBefore(resyncEnds)
+                || (members.size() == 1 && (anyHas(Fault.RESYNC) || anyHas(Fault.SLOW_RESYNC)));
     }
 
     private String mountTable(String node) {
