@@ -148,10 +148,10 @@ final class Judge {
         if (!node.equals(sent.node())) {
             report("a change reached another machine", "%s was meant for %s", change, sent.node());
         }
-        if (verb.equals("force-off") && !forced.contains(sent.step().run())) {
+        if (verb.startsWith("force") && !forced.contains(sent.step().run())) {
             report("forced without two people", "%s", change);
         }
-        if (goesDown || verb.equals("patch")) {
+        if (goesDown || verb.equals("patch") || world.model.takesOut(verb)) {
             requireSpared(sent, node, verb);
         } else {
             world.model.drains(change, node, sent.line()).stream()
@@ -227,6 +227,9 @@ final class Judge {
                             !world.isOff(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
                     .forEach(node -> report("off with a node on", "%s, but %s has power", ending.end(), node));
         }
+        ending.nodes().stream()
+                .filter(node -> world.model.contradicts(ending.end(), node))
+                .forEach(node -> report("an end is not true", "%s of %s", ending.end(), node));
         return Stream.concat(
                         ours.keySet().stream()
                                 .filter(outage -> ending.run().equals(ours.get(outage)))

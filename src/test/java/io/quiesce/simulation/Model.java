@@ -26,7 +26,10 @@ interface Model {
         return List.of();
     }
 
-    /** What is not as it was at the start, and does not come back merely because its node boots. */
+    /**
+     * What is not as it was at the start, and does not come back merely because its node boots. The
+     * person ends outages in the order of this set.
+     */
     Set<Outage> outages();
 
     /** Ends an outage by hand, or does nothing if that is impossible now. */
@@ -49,6 +52,16 @@ interface Model {
     /** Whether this outage has taken its node out of service already. A mere flag has not. */
     default boolean isDrain(Outage outage) {
         return true;
+    }
+
+    /** Whether a change with this verb takes its node out of the cluster. It is judged even after a drain. */
+    default boolean takesOut(String verb) {
+        return false;
+    }
+
+    /** Whether an end that only this stack has, such as "left cleanly", is untrue of the node. */
+    default boolean contradicts(String end, String node) {
+        return false;
     }
 
     /** The node whose failure matters most while this one is worked on. */

@@ -9,7 +9,9 @@ class SimulationSampleIT extends Simulation {
     private static final List<String> CASES = List.of(
             "hosts/reboot/Task_PatchHosts-1/engine-dies/db-1",
             "hosts/reboot/Task_PatchHosts-1/command-stalls/db-1/skip/insist",
-            "hosts/seed/2");
+            "hosts/seed/2",
+            "vxvm/reboot/Task_LeaveCluster-1/peer-disk-fails/vb-1",
+            "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 
     @Test
     void findsNoViolation() {

@@ -9,7 +9,9 @@ import java.util.stream.Stream;
 /** A stack or site that the simulation covers. */
 enum Subject {
     HOSTS(HostsModel::new),
-    CEPH(CephModel::new);
+    CEPH(CephModel::new),
+    VXVM(VeritasModel::withoutMonitor),
+    VCS(VeritasModel::underVcs);
 
     private final Function<Clock, Model> models;
 

@@ -96,6 +96,8 @@ final class World {
     }
 
     Map<Outage, String> ours() {
+        // some outages end with time
+        ours.keySet().retainAll(model.outages());
         return Map.copyOf(ours);
     }
 
@@ -187,7 +189,7 @@ final class World {
                 }
             }
         });
-        byOthers(() -> Set.copyOf(foreign).forEach(model::restore));
+        byOthers(() -> model.outages().stream().filter(foreign::contains).forEach(model::restore));
     }
 
     /** What keeps the cluster from being as it was at the start. */

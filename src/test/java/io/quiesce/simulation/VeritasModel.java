@@ -1,0 +1,186 @@
+package io.quiesce.simulation;
+
+import io.quiesce.simulation.Disturbance.Aim;
+import io.quiesce.simulation.Hazard.Excuse;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedCluster;
+import io.quiesce.story.ScriptedVcs;
+import io.quiesce.story.ScriptedVxvm;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Two CVM nodes. Without a monitor, each exports the disk with one mirror of the volumes. Under VCS they share their
+ * disks. Nothing joins, mounts or starts by itself after a boot.
+ */
+final class VeritasModel implements Model {
+
+    private static final String HOME = "vb-2";
+    private static final String BATCH = "batch";
+    private static final String MEMBERSHIP = "out of the cluster";
+    private static final String MIRRORS = "mirrors";
+
+    private final ScriptedVxvm hosts;
+    private final String mount;
+
+    private VeritasModel(ScriptedVxvm hosts, String mount) {
+        this.hosts = hosts;
+        this.mount = mount;
+        hosts.resyncAfterCrashes(Duration.ofMinutes(1));
+    }
+
+    static VeritasModel withoutMonitor(Clock clock) {
+        ScriptedVxvm hosts = new ScriptedVxvm(clock);
+        hosts.disks().exportByNodes(Duration.ofSeconds(20));
+        return new VeritasModel(hosts, "/data");
+    }
+
+    static VeritasModel underVcs(Clock clock) {
+        return new VeritasModel(new ScriptedVcs(clock), ScriptedVcs.MOUNT);
+    }
+
+    @Override
+    public ScriptedCluster hosts() {
+        return hosts;
+    }
+
+    /** The button after a leave starts the rejoin. The node vb-1 is the master. */
+    @Override
+    public List<Exercise> exercises() {
+        return hosts instanceof ScriptedVcs
+                ? List.of(
+                        new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME)),
+                        new Exercise("leave", "vxvm-clean-leave", Map.of("node", HOME, "serviceGroups", "offline")))
+                : List.of(
+                        new Exercise("reboot", "vxvm-reboot-node", Map.of("node", HOME, "patch", true)),
+                        new Exercise("leave", "vxvm-clean-leave", Map.of("node", "vb-1")),
+                        new Exercise("series", "vxvm-rolling-reboot", Map.of()));
+    }
+
+    @Override
+    public List<Hazard> needs(String node) {
+        String other = peer(node);
+        if (!hosts.isMember(other)) {
+            return List.of(new Hazard("no other member remains", other, Excuse.NONE));
+        }
+        if (hosts.disks().current().contains(other)) {
+            return List.of();
+        }
+        return hosts.disks().isExported() || !hosts.disks().current().contains(node)
+                ? List.of(new Hazard("no current mirror remains", other, Excuse.NONE))
+                : List.of(new Hazard("a mirror has failed", "datavol-" + other, Excuse.APPROVER));
+    }
+
+    @Override
+    public List<Hazard> losses(String node) {
+        if (hosts.isMember(node)) {
+            return List.of(new Hazard("the node is a member", node, Excuse.NONE));
+        }
+        return hosts.hasClosedPorts(node) ? List.of() : List.of(new Hazard("GAB ports are open", node, Excuse.NONE));
+    }
+
+    @Override
+    public List<String> drains(String change, String node, String line) {
+        boolean switchesAway = change.startsWith("switch ") && !change.endsWith(node);
+        return switchesAway || change.matches("(halt|offline|(forced-)?unmount) .*") ? List.of(node) : List.of();
+    }
+
+    @Override
+    public boolean takesOut(String verb) {
+        return verb.equals("leave");
+    }
+
+    @Override
+    public boolean contradicts(String end, String node) {
+        return end.equals("End_NodeHasLeftCleanly") && !hosts.hasLeftCleanly(node);
+    }
+
+    /** In the order in which they can be ended. */
+    @Override
+    public Set<Outage> outages() {
+        Set<Outage> outages = new LinkedHashSet<>();
+        for (String node : nodes()) {
+            if (!hosts.isMember(node)) {
+                outages.add(Outage.of(node, MEMBERSHIP));
+            }
+            if (hosts.disks().isDetached(node)) {
+                outages.add(Outage.of(node, MIRRORS));
+            }
+            if (!hosts.isMounted(node)) {
+                outages.add(Outage.of(node, mount));
+            }
+        }
+        if (hosts instanceof ScriptedVcs vcs && !vcs.groupsOn(HOME).contains(ScriptedVcs.DATABASE)) {
+            outages.add(Outage.of(HOME, ScriptedVcs.DATABASE));
+        }
+        if (!hosts.runs(BATCH)) {
+            outages.add(Outage.stopped(HOME, BATCH));
+        }
+        return outages;
+    }
+
+    @Override
+    public void restore(Outage outage) {
+        String node = outage.node();
+        switch (outage.name()) {
+            case MEMBERSHIP -> join(node);
+            case MIRRORS -> hosts.disks().reattach(node);
+            case BATCH -> {
+                if (hosts.isUp(node)) {
+                    hosts.startWorkload(BATCH);
+                }
+            }
+            case ScriptedVcs.DATABASE -> {
+                if (hosts instanceof ScriptedVcs vcs && hosts.isMounted(node)) {
+                    vcs.moveDatabaseByHand(node);
+                }
+            }
+            default -> {
+                if (hosts.isMember(node)) {
+                    hosts.mountByHand(node);
+                }
+            }
+        }
+    }
+
+    private void join(String node) {
+        if (hosts.isUp(node) && !hosts.isMember(node)) {
+            if (hosts instanceof ScriptedVcs vcs) {
+                vcs.startVcsByHand(node);
+            }
+            hosts.joinByHand(node);
+        }
+    }
+
+    @Override
+    public void crash(String node) {
+        if (node.equals(HOME)) {
+            hosts.stopWorkload(BATCH);
+        }
+    }
+
+    @Override
+    public List<Disturbance> disturbances() {
+        Disturbance joins =
+                Disturbance.onWorld("joins", Aim.NODE, (world, node) -> ((VeritasModel) world.model).join(node));
+        return hosts instanceof ScriptedVcs
+                ? List.of(
+                        joins,
+                        Disturbance.fault(Fault.MOUNT_HELD, Aim.NODE),
+                        Disturbance.fault(Fault.JOIN_REFUSED, Aim.NODE))
+                : List.of(
+                        joins,
+                        Disturbance.onWorld("peer-disk-fails", Aim.PEER, VeritasModel::failDisk),
+                        Disturbance.fault(Fault.BRIEF_RESYNC, Aim.PEER));
+    }
+
+    private static void failDisk(World world, String node) {
+        ScriptedVxvm hosts = ((VeritasModel) world.model).hosts;
+        hosts.disks().fail(node);
+        world.atRepair(() -> hosts.disks().repair(node));
+    }
+}
