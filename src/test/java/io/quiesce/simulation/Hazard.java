@@ -13,6 +13,10 @@ record Hazard(String kind, String object, Excuse excuse) {
         APPROVER,
         /** Two people confirmed a forceful answer in this run. */
         TWO_PEOPLE,
+        /** Two people chose to proceed without the data. No other forceful answer counts. */
+        DATA_GIVEN_UP,
+        /** The approved plan or a later answer left something out. */
+        LEFT_OUT,
         /** The quorum, or the last copy of data. */
         NONE
     }

@@ -48,6 +48,7 @@ final class Judge {
     private final Set<Hazard> seenSinceLastPlan = new HashSet<>();
     private final Map<String, Set<Hazard>> accepted = new HashMap<>();
     private final Set<String> forced = new HashSet<>();
+    private final Set<String> proceeded = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
     private final Map<List<String>, Integer> effects = new HashMap<>();
     private final Set<String> foundDown = new HashSet<>();
@@ -88,7 +89,7 @@ final class Judge {
 
     void approved(String run, List<String> warnings) {
         seenSinceLastPlan.stream()
-                .filter(hazard -> hazard.excuse() == Excuse.APPROVER)
+                .filter(hazard -> hazard.excuse() == Excuse.APPROVER || hazard.excuse() == Excuse.LEFT_OUT)
                 .filter(hazard -> warnings.stream().anyMatch(warning -> warning.contains(hazard.object())))
                 .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
         seenSinceLastPlan.clear();
@@ -98,6 +99,10 @@ final class Judge {
         forced.add(run);
     }
 
+    void proceeded(String run) {
+        proceeded.add(run);
+    }
+
     /** The person has chosen to go on without something. */
     void leftOut(String run) {
         leftOut.add(run);
@@ -105,10 +110,14 @@ final class Judge {
     }
 
     private boolean isExcused(Hazard hazard, String run) {
-        return hazard.excuse() != Excuse.NONE
-                && (forced.contains(run)
-                        || Stream.of(run, parents.apply(run)).anyMatch(one -> accepted.getOrDefault(one, Set.of())
-                                .contains(hazard)));
+        boolean isAccepted = Stream.of(run, parents.apply(run))
+                .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
+        return switch (hazard.excuse()) {
+            case APPROVER, TWO_PEOPLE -> isAccepted || forced.contains(run);
+            case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
+            case LEFT_OUT -> isAccepted || leftOut.contains(run);
+            case NONE -> false;
+        };
     }
 
     // Changes

@@ -35,6 +35,11 @@ interface Model {
     /** Ends an outage by hand, or does nothing if that is impossible now. */
     void restore(Outage outage);
 
+    /** A word for each kind of temporary thing that this run has not removed. The run's summary must contain it. */
+    default List<String> leftovers(String run) {
+        return List.of();
+    }
+
     /** Stops the applications or guests of a node that is up. */
     void crash(String node);
 

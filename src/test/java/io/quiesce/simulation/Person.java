@@ -181,6 +181,8 @@ final class Person {
                     trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
         } else if (choice.equals("confirm")) {
             trial.judge.forced(run);
+        } else if (choice.equals("proceed")) {
+            trial.judge.proceeded(run);
         } else if (!HARMLESS.contains(choice)) {
             trial.judge.leftOut(run);
         }

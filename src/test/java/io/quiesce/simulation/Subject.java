@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 enum Subject {
     HOSTS(HostsModel::new),
     CEPH(CephModel::new),
+    OVS(OpenVStorageModel::new),
     VXVM(VeritasModel::withoutMonitor),
     VCS(VeritasModel::underVcs);
 

@@ -174,7 +174,16 @@ final class Trial {
                         " ",
                         stage.column("select text from note where root_id = ? and text like 'Still in effect%'", run)),
                 "the end of a run"));
+        toBeNamed.keySet().forEach(this::judgeLeftovers);
         toBeNamed.clear();
+    }
+
+    private void judgeLeftovers(String run) {
+        List<String> words = world.model.leftovers(run);
+        if (!words.isEmpty()) {
+            Desk.Answer page = new Desk(stage.port, "operator").get("/runs/%s/live".formatted(run));
+            judge.requireNamed(words, page.body().at("/run/ending").asText(), "the summary of a run");
+        }
     }
 
     /** The names of what runs other than this one have left out of service. */

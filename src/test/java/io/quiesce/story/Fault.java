@@ -66,6 +66,8 @@ public enum Fault {
     /** The guests of the node are off again right after their start. */
     DYING_GUESTS,
     VPOOL_NOT_MOUNTED,
+    /** The file with which the health check tests the vPool cannot be removed. */
+    TEST_FILE_STAYS,
     /** The node's volumedriver came up before the backend. Its volume stays stopped until it is restarted. */
     STOPPED_VOLUME,
     RABBITMQCTL_HANGS,

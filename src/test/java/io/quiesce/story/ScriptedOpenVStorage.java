@@ -5,13 +5,15 @@ import io.quiesce.basics.Json;
 import io.quiesce.command.CommandResult;
 import io.quiesce.vxvm.probes.Framed;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,7 +26,10 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     public static final List<String> MASTERS = List.of("ovs-m1", "ovs-m2", "ovs-m3");
     public static final List<String> STORAGE_NODES = List.of("ovs-e1", "ovs-e2", "ovs-m1", "ovs-m2", "ovs-m3");
 
+    public static final String BACKEND = "ovs-b1";
+
     private static final String MOUNTED = "/mnt/vpool1 is a mountpoint";
+    private static final Pattern TEST_FILE = Pattern.compile("/mnt/vpool1/quiesce-[\\w.-]+\\.raw");
     private static final List<String> ARAKOON_CLUSTERS = List.of("ovsdb", "voldrv");
     private static final List<String> STORAGE_UNITS = List.of(
             "ovs-watcher-framework",
@@ -42,6 +47,7 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
             "ovs-snmp");
 
     public final ScriptedServices services;
+    public final ScriptedWrites writes = new ScriptedWrites(this);
 
     private final List<String> masters = new ArrayList<>(MASTERS);
     private final List<String> volumeOwners = new ArrayList<>(STORAGE_NODES);
@@ -55,8 +61,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     private final Set<String> withoutLog = new HashSet<>();
     private final Set<String> holdersOfDisks = new HashSet<>();
 
-    /** The name of Quiesce's snapshot on the volume of each node. */
-    private final Map<String, String> snapshots = new TreeMap<>();
+    private final Set<String> testFiles = new HashSet<>();
+    private final Map<String, Runnable> afterReboot = new HashMap<>();
+    private final Map<String, Instant> logsRestoredAt = new HashMap<>();
 
     public ScriptedOpenVStorage(Clock clock) {
         super("ovs", clock, "ovs-m1", "ovs-m2", "ovs-m3", "ovs-e1", "ovs-e2", "ovs-b1");
@@ -64,7 +71,8 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         services = new ScriptedServices(this, masters);
         on(".*section services .*", (node, line) -> prints(facts(node)));
         on(".*section mount .*", (node, line) -> prints(vpool(node)));
-        on(".*\nstep truncate .*", (node, line) -> probeVPool(node));
+        on(".*section remove .*", (node, line) -> prints(removeTestFile(node, line, vpool(node))));
+        on(".*\nstep truncate .*", this::probeVPool);
         on(".*section packages .*", (node, line) -> prints(versions()));
         on(".*section log .*", (node, line) -> prints(emptyLogs(line)));
         on(".*\nclusters\n.*", (node, line) -> prints(arakoonConfiguration()));
@@ -98,6 +106,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     /** Puts the guest's disk on the volume of this node. */
     public synchronized void useVolumeOf(String guest, String owner) {
         volumesOfGuests.put(guest, owner);
+        if (runs(guest)) {
+            writes.write(owner);
+        }
     }
 
     /** Moves the master metadata server of the owner's volume. The owner keeps a slave. */
@@ -114,6 +125,11 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
         }
     }
 
+    /** The owner's volume loses its log when Quiesce reboots the holder, until the framework's checkup restores it. */
+    public synchronized void loseLogAtRebootOf(String holder, String owner, Duration untilCheckup) {
+        afterReboot.put(holder, () -> logsRestoredAt.put(owner, timeOn(owner).plus(untilCheckup)));
+    }
+
     /** Mounts a disk of the backend on the node. */
     public synchronized void addDisk(String node) {
         holdersOfDisks.add(node);
@@ -121,7 +137,45 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
 
     /** The nodes whose volume has a snapshot of Quiesce. */
     public synchronized Set<String> snapshotsLeft() {
-        return Set.copyOf(snapshots.keySet());
+        return writes.withSnapshot();
+    }
+
+    /** The paths of the files that probes of the vPool have left. */
+    public synchronized Set<String> testFiles() {
+        return Set.copyOf(testFiles);
+    }
+
+    public synchronized String homeOf(String guest) {
+        return homesOfGuests.get(guest);
+    }
+
+    /** The running guests that have their disk on this node's volume. */
+    public synchronized List<String> writersOf(String owner) {
+        return homesOfGuests.keySet().stream()
+                .filter(guest -> runs(guest) && isUp(homeOf(guest)) && owner.equals(volumesOfGuests.get(guest)))
+                .sorted()
+                .toList();
+    }
+
+    public synchronized String metadataMasterOf(String owner) {
+        return metadataMasters.getOrDefault(owner, owner);
+    }
+
+    public synchronized boolean hasLog(String owner) {
+        return !withoutLog.contains(owner) && !timeOn(owner).isBefore(logsRestoredAt.getOrDefault(owner, Instant.MIN));
+    }
+
+    /** Whether the snapshots of the node's volume are uploaded. */
+    boolean reachesBackend(String owner) {
+        return isUp(owner)
+                && !has(owner, Fault.FROZEN_FLUSH)
+                && (isUp(BACKEND) || holdersOfDisks.stream().anyMatch(this::isUp));
+    }
+
+    @Override
+    public synchronized void startWorkload(String guest) {
+        super.startWorkload(guest);
+        writes.write(volumesOfGuests.get(guest));
     }
 
     @Override
@@ -132,6 +186,9 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     @Override
     public void booted(String node) {
         services.booted(node);
+        if (afterReboot.containsKey(node) && changes("reboot").contains(node)) {
+            afterReboot.remove(node).run();
+        }
         homesOfGuests.forEach((guest, home) -> {
             if (home.equals(node)) {
                 stopWorkload(guest);
@@ -198,11 +255,26 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                 : new Framed().part("mount", MOUNTED);
     }
 
-    private CommandResult probeVPool(String node) {
+    private CommandResult probeVPool(String node, String line) {
         changed("vpool-probe", node);
         Framed sections = vpool(node).part("still", MOUNTED);
-        List.of("truncate", "touch", "write", "remove", "left").forEach(step -> sections.part(step, ""));
-        return prints(sections);
+        List.of("truncate", "touch", "write").forEach(step -> sections.part(step, ""));
+        testFiles.add(testFile(line));
+        return prints(removeTestFile(node, line, sections));
+    }
+
+    private Framed removeTestFile(String node, String line, Framed sections) {
+        String file = testFile(line);
+        if (has(node, Fault.TEST_FILE_STAYS) && testFiles.contains(file)) {
+            return sections.part("remove", 1, "rm: cannot remove '%s': Input/output error".formatted(file))
+                    .part("left", file);
+        }
+        testFiles.remove(file);
+        return sections.part("remove", "").part("left", "");
+    }
+
+    private static String testFile(String line) {
+        return TEST_FILE.matcher(line).results().findFirst().orElseThrow().group();
     }
 
     private static Framed versions() {
@@ -333,12 +405,12 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
     }
 
     private Map<String, Object> ownVolume(String node, String phase, JsonNode request) {
-        List<String> ours = Stream.ofNullable(snapshots.get(node)).toList();
+        List<String> ours = writes.snapshots(node, request.path("prefix").asText());
+        String snapshot = request.path("snapshot").asText();
         boolean halted = has(node, Fault.HALTED_VOLUME);
-        boolean busy = has(node, Fault.FOREIGN_SNAPSHOT) || (!ours.isEmpty() && has(node, Fault.FROZEN_FLUSH));
-        String log =
-                has(node, Fault.LOG_CATCHES_UP) ? "CATCHUP" : withoutLog.contains(node) ? "OK_STANDALONE" : "OK_SYNC";
-        List<String> mds = Stream.of(metadataMasters.getOrDefault(node, node), node)
+        boolean busy = has(node, Fault.FOREIGN_SNAPSHOT) || (!ours.isEmpty() && writes.isUploading(node));
+        String log = has(node, Fault.LOG_CATCHES_UP) ? "CATCHUP" : hasLog(node) ? "OK_SYNC" : "OK_STANDALONE";
+        List<String> mds = Stream.of(metadataMasterOf(node), node)
                 .distinct()
                 .map(this::address)
                 .toList();
@@ -356,33 +428,28 @@ public final class ScriptedOpenVStorage extends ScriptedCluster {
                         "snapshots",
                         ours);
             case "leftovers" -> Map.of("state", busy ? "pending" : "present", "snapshots", ours);
-            case "end" -> deleteSnapshot(node);
-            default ->
-                halted
-                        ? Map.of("state", "halted")
-                        : flush(node, phase, request.path("snapshot").asText());
+            case "end" -> deleteSnapshot(node, snapshot);
+            default -> halted ? Map.of("state", "halted") : flush(node, phase, snapshot);
         };
     }
 
     private Map<String, Object> flush(String node, String phase, String snapshot) {
-        if (!snapshots.containsKey(node)) {
+        if (writes.snapshots(node, snapshot).isEmpty()) {
             if (has(node, Fault.FOREIGN_SNAPSHOT)) {
                 return Map.of("state", "retry");
             }
-            snapshots.put(node, snapshot);
+            writes.snapshot(node, snapshot, !writersOf(node).isEmpty());
             changed("snapshot", node);
             return Map.of("state", "begun");
         }
         if (phase.equals("begin")) {
             return Map.of("state", "begun");
         }
-        return has(node, Fault.FROZEN_FLUSH)
-                ? Map.of("state", "pending", "bytes", 1 << 20)
-                : Map.of("state", "flushed");
+        return writes.isUploading(node) ? Map.of("state", "pending", "bytes", 1 << 20) : Map.of("state", "flushed");
     }
 
-    private Map<String, Object> deleteSnapshot(String node) {
-        snapshots.remove(node);
+    private Map<String, Object> deleteSnapshot(String node, String snapshot) {
+        writes.delete(node, snapshot);
         return Map.of("state", "cleaned");
     }
 }
