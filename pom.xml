@@ -697,7 +697,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- the whole search; Maven passes options such as -Dsimulation.seed on to the tests -->
+    <!-- the whole search; Maven passes options such as -Dsimulation.replay on to the tests -->
     <profile>
       <id>simulation</id>
       <properties>
