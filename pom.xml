@@ -705,7 +705,7 @@
         <excluded.tags/>
         <it.forks>2</it.forks>
         <!-- these JVMs live long enough to profit from the optimising compiler -->
-        <argLine>-XX:+UseSerialGC -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
+        <argLine>-XX:+UseSerialGC -Dsimulation.jvms=2 -Djava.util.logging.config.file=src/test/resources/logging.properties</argLine>
         <spring-boot.repackage.skip>true</spring-boot.repackage.skip>
         <notices.skip>true</notices.skip>
         <spotless.check.skip>true</spotless.check.skip>

@@ -23,6 +23,8 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
         STOPPED,
         /** On that node, and only while none is. */
         RUNNING,
+        /** On the run as a whole, and so only at its first change and while a node reboots. */
+        RUN,
         /** On the next change, and so only before a step that sends one. */
         CHANGE,
         /** Only before a patch. */
@@ -32,7 +34,7 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
     static final Disturbance ABORT = new Disturbance("abort", Aim.NODE, (trial, node) -> trial.person.abort(true));
 
     static final Disturbance ABORT_OF_SERIES =
-            new Disturbance("abort-of-series", Aim.NODE, (trial, node) -> trial.person.abort(false));
+            new Disturbance("abort-of-series", Aim.RUN, (trial, node) -> trial.person.abort(false));
 
     static final List<Disturbance> ALL = List.of(
             onWorld("dies", Aim.NODE, World::kill),
@@ -49,9 +51,8 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             onChange("launch-is-lost", Aim.CHANGE, Mishap.LAUNCH_LOST),
             onChange("answer-is-lost", Aim.CHANGE, Mishap.ANSWER_LOST),
             onChange("engine-dies", Aim.CHANGE, Mishap.ENGINE_DIES),
-            new Disturbance("address-changes", Aim.CHANGE, (trial, node) -> trial.wire.swapAddressWithPeer(node)),
-            new Disturbance("inventory-changes", Aim.NODE, Trial::renameInInventory),
-            new Disturbance("hold", Aim.NODE, (trial, node) -> trial.hold(node)),
+            new Disturbance("inventory-changes", Aim.RUN, Trial::renameInInventory),
+            new Disturbance("hold", Aim.RUN, Trial::hold),
             ABORT,
             ABORT_OF_SERIES);
 

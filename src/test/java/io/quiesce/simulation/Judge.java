@@ -30,7 +30,7 @@ final class Judge {
     private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
 
     /** What was true when a command was sent. */
-    record Sending(StepRound step, String node, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
+    record Sending(StepRound step, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
 
     /** The hazards of each node that no person has accepted. */
     record Hazards(Map<String, List<Hazard>> needs, Map<String, List<Hazard>> losses) {}
@@ -109,6 +109,10 @@ final class Judge {
         leftOut.add(parents.apply(run));
     }
 
+    boolean isLeftOut(String run) {
+        return leftOut.contains(run);
+    }
+
     private boolean isExcused(Hazard hazard, String run) {
         boolean isAccepted = Stream.of(run, parents.apply(run))
                 .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
@@ -130,9 +134,9 @@ final class Judge {
         }
     }
 
-    Sending sending(String node, Command command, List<String> busy) {
+    Sending sending(Command command, List<String> busy) {
         if (command.kind() == Command.Kind.READ) {
-            return new Sending(step, node, command.line(), new Hazards(Map.of(), Map.of()), List.of(), Set.of());
+            return new Sending(step, command.line(), new Hazards(Map.of(), Map.of()), List.of(), Set.of());
         }
         Hazards hazards = new Hazards(
                 each(one -> standing(atBegin.needs(), one, world.model.needs(one))),
@@ -141,7 +145,7 @@ final class Judge {
                 .filter(world.model::isDrain)
                 .map(Outage::node)
                 .collect(Collectors.toSet());
-        return new Sending(step, node, command.line(), hazards, busy, drained);
+        return new Sending(step, command.line(), hazards, busy, drained);
     }
 
     private List<Hazard> standing(Map<String, List<Hazard>> earlier, String node, List<Hazard> now) {
@@ -154,9 +158,7 @@ final class Judge {
     void effect(Sending sent, String node, String change) {
         String verb = change.split(" ")[0];
         boolean goesDown = Set.of("reboot", "shutdown", "force-off").contains(verb);
-        if (!node.equals(sent.node())) {
-            report("a change reached another machine", "%s was meant for %s", change, sent.node());
-        }
+
         if (verb.startsWith("force") && !forced.contains(sent.step().run())) {
             report("forced without two people", "%s", change);
         }

@@ -10,16 +10,19 @@ final class Moment {
     /** Such as {@code Task_PatchHosts-2}, for the second visit of that step. */
     final String name;
 
-    private final String identity;
+    final String run;
+
+    private final String purpose;
     private final boolean isWait;
     private final Set<Outage> outages;
     private final Set<String> verbs = new TreeSet<>();
     private String node;
 
     /** @param node empty if the run is about a whole cluster */
-    Moment(String name, String identity, String node, boolean isWait, Set<Outage> outages) {
+    Moment(String name, String purpose, String run, String node, boolean isWait, Set<Outage> outages) {
         this.name = name;
-        this.identity = identity;
+        this.purpose = purpose;
+        this.run = run;
         this.node = node;
         this.isWait = isWait;
         this.outages = outages;
@@ -33,7 +36,7 @@ final class Moment {
 
     /** The same for the same change or wait in another turn or runbook. */
     List<Object> kind() {
-        return List.of(identity, isWait, verbs);
+        return List.of(purpose, isWait, verbs);
     }
 
     String nodeIn(Model model) {
@@ -49,7 +52,7 @@ final class Moment {
         boolean isStopped = outages.stream()
                 .anyMatch(outage -> outage.isWorkload() && outage.node().equals(node));
         return switch (aim) {
-            case NODE, PEER -> isWait || isChange();
+            case NODE, PEER, RUN -> isWait || isChange();
             case STOPPED -> (isWait || isChange()) && isStopped;
             case RUNNING -> (isWait || isChange()) && !isStopped;
             case CHANGE -> isChange();

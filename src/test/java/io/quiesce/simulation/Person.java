@@ -143,7 +143,7 @@ final class Person {
 
     private String failure(String run, String element) {
         List<String> failed = stage.column(
-                "select step || ' ' || coalesce(regexp_substr(outcome, '[A-Z]{3,}(_[A-Z]+)*'), '') from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at desc",
+                "select step || ' ' || coalesce(regexp_substr(outcome, '\"(reason|code)\":\"([^\"]+)', 1, 1, '', 2), '') from work where root_id = ? and outcome like '%\"failure\":{%' order by ended_at desc",
                 run);
         return failed.isEmpty() || !element.contains("Resolve") ? "" : " about " + failed.get(0);
     }
@@ -230,6 +230,11 @@ final class Person {
 
     private void repair() {
         trial.wire.finishJobs();
+        if (!trial.world.model.nodes().stream().allMatch(trial.world::isUp)) {
+            // a node that reboots is back by then
+            stage.clock.putForward(Duration.ofMinutes(1));
+            trial.wire.catchUp();
+        }
         trial.world.repair();
         trial.tell("the faults are repaired");
         stage.time.runWhatIsDue();

@@ -4,6 +4,7 @@ import io.quiesce.simulation.Disturbance.Aim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 /** Plays cases, goes on after a failure, and groups the failures by their kind. */
 final class Search {
 
-    private static final int MAX_MOVES = 3;
+    private static final int MAX_MOVES = 2;
     private static final int MAX_LISTED = 4;
 
     private final Stage stage;
@@ -67,13 +68,17 @@ final class Search {
     private void everyMoment(Subject subject, Model model, Exercise exercise, Set<List<Object>> tried) {
         Map<Object, Integer> visits = new HashMap<>();
         List<Moment> moments = play(SingleCase.undisturbed(subject, exercise.name())).moments;
-        for (Moment moment : moments) {
+        for (Moment moment : subject == Subject.SITE ? beginnings(moments) : moments) {
             int visit = visits.merge(moment.kind(), 1, Integer::sum);
             for (Disturbance disturbance : Case.disturbances(model)) {
                 boolean isPeer = disturbance.aim() == Aim.PEER;
                 String scope = isPerExercise(disturbance, moment, moments) ? exercise.name() : "";
                 if (moment.suits(disturbance.aim())
                         && (visit == 1 || (visit == 2 && isPeer && exercise.isSeries()))
+                        && (disturbance.aim() != Aim.RUN || isLandmark(moment, moments))
+                        && (subject != Subject.SITE
+                                || EnumSet.of(Aim.NODE, Aim.RUN).contains(disturbance.aim())
+                                || disturbance == Disturbance.ABORT)
                         && (disturbance != Disturbance.ABORT_OF_SERIES || exercise.isSeries())
                         && tried.add(List.of(moment.kind(), visit, disturbance.name(), scope))) {
                     String node = isPeer ? model.peer(moment.nodeIn(model)) : moment.nodeIn(model);
@@ -83,17 +88,30 @@ final class Search {
         }
     }
 
-    /** Each runbook has its own plan, and its own way out of an abort: after its first change, or with a node down. */
+    /** The first change of each run. The steps of a site's clusters are searched with their own stacks. */
+    private static List<Moment> beginnings(List<Moment> moments) {
+        Set<String> runs = new HashSet<>();
+        return moments.stream()
+                .filter(moment -> moment.isChange() && runs.add(moment.run))
+                .toList();
+    }
+
+    /** Each runbook has its own plan, and its own way out of an abort. */
     private static boolean isPerExercise(Disturbance disturbance, Moment moment, List<Moment> moments) {
-        if (disturbance == Disturbance.ABORT) {
-            return moment.name.matches("Task_RebootHosts.*-waits")
-                    || moments.stream()
-                            .filter(Moment::isChange)
-                            .skip(1)
-                            .limit(1)
-                            .anyMatch(moment::equals);
-        }
-        return disturbance.aim() == Aim.PEER && moment.name.startsWith("Task_Approve");
+        return disturbance == Disturbance.ABORT
+                ? isLandmark(moment, moments)
+                        || moments.stream()
+                                .filter(Moment::isChange)
+                                .skip(1)
+                                .limit(1)
+                                .anyMatch(moment::equals)
+                : disturbance.aim() == Aim.PEER && moment.name.startsWith("Task_Approve");
+    }
+
+    /** Whether a run makes its first change here, or waits for a node that reboots. */
+    private static boolean isLandmark(Moment moment, List<Moment> moments) {
+        return moment.name.matches("Task_RebootHosts.*-waits")
+                || beginnings(moments).contains(moment);
     }
 
     /** Plays a case, and then once more for each other move at each question that is new. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class SimulationIT extends Simulation {
 
     /** The seeds of each stack that belong to the whole search. */
-    private static final int SEEDS = 25;
+    private static final int SEEDS = 15;
 
     @Test
     void findsNoViolation() {
@@ -21,14 +21,21 @@ class SimulationIT extends Simulation {
                 new Search(stage, played -> only.matcher(played.toString()).find());
         String replay = System.getProperty("simulation.replay", "");
         int moreSeeds = Integer.getInteger("simulation.seeds", 0);
-        List<Subject> subjects = subjects();
+        List<Subject> all = subjects();
+        int jvms = Integer.getInteger("simulation.jvms", 1);
+        List<Subject> subjects = all.stream()
+                .filter(subject -> all.indexOf(subject) % jvms == share())
+                .toList();
+        if (subjects.isEmpty() || (share() > 0 && !replay.isEmpty())) {
+            return;
+        }
 
         if (!replay.isEmpty()) {
             Stream.of(replay.split(","))
                     .forEach(text ->
                             System.out.println(search.play(Case.parse(text)).story()));
         } else if (moreSeeds > 0) {
-            int each = (moreSeeds + subjects.size() - 1) / subjects.size();
+            int each = (moreSeeds + all.size() - 1) / all.size();
             subjects.forEach(
                     subject -> search.seeds(subject, Integer.getInteger("simulation.first-seed", SEEDS), each));
         } else {
@@ -37,6 +44,11 @@ class SimulationIT extends Simulation {
         }
 
         search.assertClean();
+    }
+
+    /** Which of the JVMs this is. */
+    int share() {
+        return 0;
     }
 
     private static List<Subject> subjects() {

@@ -12,7 +12,8 @@ enum Subject {
     CEPH(CephModel::new),
     OVS(OpenVStorageModel::new),
     VXVM(VeritasModel::withoutMonitor),
-    VCS(VeritasModel::underVcs);
+    VCS(VeritasModel::underVcs),
+    SITE(SiteModel::new);
 
     private final Function<Clock, Model> models;
 

@@ -84,26 +84,28 @@ final class Trial {
         boolean isReal = active.containsKey(run) || isReal(run);
         String node = isReal ? active.computeIfAbsent(run, this::nodeOf) : "";
         String identity = context.step() + new TreeMap<>(context.inputs());
+        String purpose = context.step() + context.inputs().getOrDefault("command", "");
         step = new StepRound(run, node, context.step(), identity);
         if (isReal && !visitOfWork.containsKey(context.workId())) {
             visitOfWork.put(context.workId(), visit(context.step()));
-            reach(visitOfWork.get(context.workId()), identity, node, false);
+            reach(visitOfWork.get(context.workId()), purpose, run, false);
         } else if (isReal && context.round() > 0 && polled.add(context.workId())) {
-            reach(visitOfWork.get(context.workId()) + "-waits", identity, node, true);
+            reach(visitOfWork.get(context.workId()) + "-waits", purpose, run, true);
         }
         judge.begins(step);
     }
 
     void questionOpens(String run, String task) {
-        reach(visit(task), task, nodeOf(run), true);
+        reach(visit(task), task, run, true);
     }
 
     private String visit(String element) {
         return element + "-" + visits.merge(element, 1, Integer::sum);
     }
 
-    private void reach(String moment, String identity, String node, boolean isWait) {
-        moments.add(new Moment(moment, identity, node, isWait, world.model.outages()));
+    private void reach(String moment, String purpose, String run, boolean isWait) {
+        String node = active.computeIfAbsent(run, this::nodeOf);
+        moments.add(new Moment(moment, purpose, run, node, isWait, world.model.outages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {

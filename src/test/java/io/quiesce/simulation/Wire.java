@@ -48,7 +48,13 @@ final class Wire implements CommandRunner {
     private static final Pattern JOB_PROBE =
             Pattern.compile("(?:job='?|test -d \\.quiesce/)([\\w.-]+).*", Pattern.DOTALL);
 
-    private record Job(Target target, Command command, Judge.Sending sending, Instant ends) {}
+    private record Job(Target target, Command command, Judge.Sending sending, Instant ends) {
+
+        /** A request to go down alters no data, so a second one or a reboot cannot harm it. */
+        boolean works() {
+            return command.kind() != Command.Kind.LAST_ACT && !command.id().endsWith(".reboot");
+        }
+    }
 
     private final World world;
     private final Judge judge;
@@ -61,7 +67,6 @@ final class Wire implements CommandRunner {
     private final Map<String, CommandResult> results = new HashMap<>();
 
     private final Set<String> launched = new HashSet<>();
-    private final Map<String, String> addresses = new HashMap<>();
     private boolean isEngineDead;
 
     Wire(World world, Judge judge, Clock clock, Consumer<String> story, BiConsumer<String, String> effects) {
@@ -74,14 +79,6 @@ final class Wire implements CommandRunner {
 
     synchronized void arm(Mishap mishap) {
         armed.add(mishap);
-    }
-
-    synchronized void swapAddressWithPeer(String node) {
-        String peer = world.model.peer(node);
-        if (addresses.isEmpty() && world.clusterOf(peer) == world.clusterOf(node)) {
-            addresses.putAll(Map.of(node, peer, peer, node));
-            world.atRepair(addresses::clear);
-        }
     }
 
     /** Call it before each step, and after time has passed. */
@@ -110,20 +107,19 @@ final class Wire implements CommandRunner {
     }
 
     @Override
-    public synchronized CommandResult run(Target named, Command command) {
+    public synchronized CommandResult run(Target target, Command command) {
         requireEngine();
-        if (!world.model.nodes().contains(named.node())) {
-            return NotStarted.noSuchNode(named);
+        if (!world.model.nodes().contains(target.node())) {
+            return NotStarted.noSuchNode(target);
         }
         boolean isPower = command.kind() == Command.Kind.POWER;
-        Target target = isPower ? named : reached(named);
         ScriptedCluster cluster = world.clusterOf(target.node());
         judge.probed(target.node());
         if (isPower ? command.line().matches("power (state|uuid)") : !cluster.isUp(target.node())) {
             return cluster.run(target, command);
         }
         if (command.kind() == Command.Kind.READ) {
-            return aboutJob(command.line()).orElseGet(() -> deliver(target, command, sending(named, command)));
+            return aboutJob(command.line()).orElseGet(() -> deliver(target, command, sending(target, command)));
         }
         if (jobs.containsKey(command.id())) {
             return stillRuns(command);
@@ -131,22 +127,18 @@ final class Wire implements CommandRunner {
         if (results.containsKey(command.id())) {
             return results.get(command.id());
         }
-        Judge.Sending sending = sending(named, command);
+        Judge.Sending sending = sending(target, command);
         return isPower || launched.add(command.id())
                 ? launch(target, command, sending)
                 : deliver(target, command, sending);
     }
 
-    private Target reached(Target named) {
-        return new Target(named.cluster(), addresses.getOrDefault(named.node(), named.node()));
-    }
-
-    private Judge.Sending sending(Target named, Command command) {
+    private Judge.Sending sending(Target target, Command command) {
         List<String> busy = jobs.values().stream()
-                .filter(job -> job.target().node().equals(named.node()))
+                .filter(job -> job.target().node().equals(target.node()) && job.works())
                 .map(job -> isPatch(job.command()) ? "a patch" : "a change")
                 .toList();
-        return judge.sending(named.node(), command, busy);
+        return judge.sending(command, busy);
     }
 
     private CommandResult launch(Target target, Command command, Judge.Sending sending) {
@@ -184,6 +176,9 @@ final class Wire implements CommandRunner {
             judge.effect(sending, target.node(), change);
         }
         if (changes.size() > before) {
+            if (!cluster.isUp(target.node()) && judge.isLeftOut(sending.step().run())) {
+                world.disownWorkloads(target.node());
+            }
             world.ascribeTo(sending.step().run());
             if (isPatch(command) && armed.remove(Mishap.STARTS_WORKLOADS)) {
                 world.byOthers(() -> world.startWorkloads(target.node()));
@@ -228,17 +223,16 @@ final class Wire implements CommandRunner {
         results.remove(id);
         launched.remove(id);
         if (world.model.nodes().contains(target.node())) {
-            world.clusterOf(target.node()).forget(reached(target), id);
+            world.clusterOf(target.node()).forget(target, id);
         }
     }
 
     @Override
-    public synchronized CommandResult stop(Target named, String idPrefix) {
+    public synchronized CommandResult stop(Target target, String idPrefix) {
         requireEngine();
-        if (!world.model.nodes().contains(named.node())) {
-            return NotStarted.noSuchNode(named);
+        if (!world.model.nodes().contains(target.node())) {
+            return NotStarted.noSuchNode(target);
         }
-        Target target = reached(named);
         for (Job job : List.copyOf(jobs.values())) {
             if (job.target().equals(target) && job.command().id().startsWith(idPrefix)) {
                 jobs.remove(job.command().id());
@@ -254,7 +248,7 @@ final class Wire implements CommandRunner {
     /** The nodes on which a change of this run still works. */
     synchronized List<String> busyFor(String run) {
         return jobs.values().stream()
-                .filter(job -> job.sending().step().run().equals(run))
+                .filter(job -> job.sending().step().run().equals(run) && job.works())
                 .map(job -> job.target().node())
                 .toList();
     }

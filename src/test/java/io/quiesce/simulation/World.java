@@ -74,6 +74,13 @@ final class World {
         now.stream().filter(outage -> !foreign.contains(outage)).forEach(outage -> ours.putIfAbsent(outage, run));
     }
 
+    /** What dies with its node because a person has skipped its halt is that person's to start. */
+    void disownWorkloads(String node) {
+        model.outages().stream()
+                .filter(outage -> outage.isWorkload() && outage.node().equals(node) && !ours.containsKey(outage))
+                .forEach(foreign::add);
+    }
+
     /** Does something behind the back of Quiesce. */
     void byOthers(Runnable action) {
         Set<Outage> before = model.outages();

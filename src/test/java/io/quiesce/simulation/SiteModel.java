@@ -1,0 +1,92 @@
+package io.quiesce.simulation;
+
+import io.quiesce.simulation.Hazard.Excuse;
+import io.quiesce.story.ScriptedCluster;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The site campus: plain hosts that depend on Ceph and Open vStorage. Its Veritas cluster has no shutdown. */
+final class SiteModel implements Model {
+
+    private final ScriptedCluster site;
+    private final HostsModel clients;
+    private final List<Model> parts;
+
+    SiteModel(Clock clock) {
+        site = new ScriptedCluster("campus", clock);
+        clients = new HostsModel(clock);
+        parts = List.of(clients, new CephModel(clock), new OpenVStorageModel(clock));
+    }
+
+    @Override
+    public ScriptedCluster hosts() {
+        return site;
+    }
+
+    @Override
+    public List<ScriptedCluster> clusters() {
+        return parts.stream().map(Model::hosts).toList();
+    }
+
+    @Override
+    public List<Exercise> exercises() {
+        return List.of(new Exercise("shutdown", "site-shutdown", Map.of("powerOffBackend", true), () -> parts.stream()
+                .flatMap(part -> part.exercises().stream())
+                .filter(exercise -> exercise.name().equals("shutdown"))
+                .forEach(exercise -> exercise.arrange().run())));
+    }
+
+    @Override
+    public List<Hazard> needs(String node) {
+        return partOf(node).needs(node);
+    }
+
+    /** A host that somebody switches on again after its shutdown is not the site's fault. */
+    @Override
+    public List<Hazard> losses(String node) {
+        List<Hazard> losses = new ArrayList<>(partOf(node).losses(node));
+        ScriptedCluster first = clients.hosts();
+        first.nodes().stream()
+                .filter(client -> partOf(node) != clients && first.isUp(client))
+                .filter(client -> !clients.outages().contains(Outage.stopped(client, "ledger")))
+                .filter(client -> !first.changes("shutdown").contains(client))
+                .forEach(client -> losses.add(new Hazard("an earlier tier still works", client, Excuse.LEFT_OUT)));
+        return losses;
+    }
+
+    @Override
+    public Set<Outage> outages() {
+        return parts.stream().flatMap(part -> part.outages().stream()).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void restore(Outage outage) {
+        parts.stream().filter(part -> part.outages().contains(outage)).forEach(part -> part.restore(outage));
+    }
+
+    @Override
+    public void crash(String node) {
+        partOf(node).crash(node);
+    }
+
+    @Override
+    public String peer(String node) {
+        return partOf(node).peer(node);
+    }
+
+    @Override
+    public boolean staysOn(String node) {
+        return partOf(node).staysOn(node);
+    }
+
+    private Model partOf(String node) {
+        return parts.stream()
+                .filter(part -> part.nodes().contains(node))
+                .findFirst()
+                .orElseThrow();
+    }
+}
