@@ -43,6 +43,7 @@ class CommandsPageTest {
             "CommandTurns",
             "HostState",
             "MayStopScript",
+            "RebootNeed",
             "SampleCommand",
             "Applications",
             "TranscribingRunner",

@@ -51,6 +51,8 @@ final class QuestionTemplates {
             shipped(INTERNALS, "decideOnLongWait", 1, "Decide on long wait"),
             shipped(INTERNALS, "resolveCommand", 1, "Resolve failed command"),
             shipped(INTERNALS, "resolveFailedCheck", 1, "Resolve failed check"),
+            shipped(INTERNALS, "resolveFailedReboot", 1, "Resolve failed patch or reboot"),
+            shipped(INTERNALS, "confirmKill", 1, "Confirm killing a patch"),
             shipped(INTERNALS, "resumeSeries", 1, "Resume series"),
             shipped(INTERNALS, "resolveFailedPoll", 1, "Resolve failed poll"),
             decideOnLongDrain());
