@@ -6,6 +6,7 @@ import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Reading;
+import io.quiesce.command.Sends;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.RebootSettings;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param output what the line printed, shortened to one line
  */
+@Sends(value = "command -v", source = "POSIX")
 public record RebootNeed(boolean isNeeded, String output) {
 
     private static final Duration DEADLINE = Duration.ofMinutes(2);
