@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,8 +50,11 @@ final class Person {
     private final Desk operator;
     private final List<String> moves = new ArrayList<>();
     private final Set<String> seenTasks = new HashSet<>();
-    private String lastRun = "";
-    private int advisedRuns;
+    /** The runs that the person has started, the latest first. */
+    private final Deque<String> started = new ArrayDeque<>();
+
+    private final List<String> pressed = new ArrayList<>();
+
     private boolean isStuck;
 
     Person(Stage stage, Trial trial) {
@@ -245,7 +252,8 @@ final class Person {
         String end = String.join(
                 "",
                 stage.column(
-                        "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'", lastRun));
+                        "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'",
+                        started.peek()));
         if (trial.blows() > 0
                 && move("after " + end, List.of(INSIST)).isPresent()
                 && start(exercise.runbook(), exercise.values())) {
@@ -270,16 +278,24 @@ final class Person {
                 .toList();
     }
 
+    /** Presses the button of the latest run. If that was tried already, the page of an earlier run may offer another. */
     private boolean pressButton() {
-        JsonNode button =
-                operator.get("/runs/%s/live".formatted(lastRun)).body().at("/cluster/button");
-        if (!button.isObject() || ++advisedRuns > MAX_ADVISED_RUNS) {
-            return stuck(button.isObject() ? "the advice leads in a circle" : "no button is offered");
+        List<JsonNode> offered = started.stream()
+                .map(run -> operator.get("/runs/%s/live".formatted(run)).body().at("/cluster/button"))
+                .filter(JsonNode::isObject)
+                .toList();
+        if (offered.isEmpty() || pressed.size() == MAX_ADVISED_RUNS) {
+            return stuck(offered.isEmpty() ? "no button is offered" : "the advice leads in a circle");
         }
+        JsonNode button = Collections.min(
+                offered,
+                Comparator.comparing(
+                        one -> Collections.frequency(pressed, one.path("label").asText())));
+        pressed.add(button.path("label").asText());
         trial.tell("the person presses '%s'".formatted(button.path("label").asText()));
         Desk.Answer answer = operator.post(button.path("action").asText(), null);
         if (!runs().isEmpty()) {
-            lastRun = runs().get(0);
+            started.push(runs().get(0));
             return true;
         }
         // the button has led to a start form
@@ -296,7 +312,7 @@ final class Person {
         trial.tell("the person starts %s %s%s"
                 .formatted(runbook, new TreeMap<>(values), answer.ok() ? "" : ", in vain: " + answer.message()));
         if (answer.ok()) {
-            lastRun = answer.body().path("id").asText();
+            started.push(answer.body().path("id").asText());
         }
         return answer.ok();
     }

@@ -129,10 +129,14 @@ final class Trial {
                         .isEmpty();
     }
 
-    private String nodeOf(String run) {
-        String key = stage.column("select business_key_ from act_hi_procinst where id_ = ?", run)
+    private String businessKey(String run) {
+        return stage.column("select coalesce(business_key_, '') from act_hi_procinst where id_ = ?", run)
                 .get(0);
-        return key == null || !key.contains("/") ? "" : key.split("[/,]")[1];
+    }
+
+    private String nodeOf(String run) {
+        String key = businessKey(run);
+        return key.contains("/") ? key.split("[/,]")[1] : "";
     }
 
     private String seriesOf(String run) {
@@ -164,7 +168,16 @@ final class Trial {
                 ? stage.column("select child_id from child_run where parent_id = ?", run).stream()
                         .map(this::nodeOf)
                         .toList()
-                : world.model.nodes();
+                : nodesOfCluster(run);
+    }
+
+    /** The nodes of the run's cluster, which for a site are those of all its clusters. */
+    private List<String> nodesOfCluster(String run) {
+        String cluster = businessKey(run).split("/")[0];
+        return world.model.nodes().stream()
+                .filter(node -> cluster.equals(world.model.hosts().name())
+                        || cluster.equals(world.clusterOf(node).name()))
+                .toList();
     }
 
     /** Call it when no step is at work, because a run writes its last note after its end. */
@@ -190,8 +203,10 @@ final class Trial {
 
     /** The names of what runs other than this one have left out of service. */
     List<String> leftBefore(String run) {
+        List<String> nodes = nodesOfCluster(run);
         return world.ours().entrySet().stream()
                 .filter(outage -> !outage.getValue().equals(run))
+                .filter(outage -> nodesOfCluster(outage.getValue()).stream().anyMatch(nodes::contains))
                 .map(outage -> outage.getKey().name())
                 .toList();
     }
