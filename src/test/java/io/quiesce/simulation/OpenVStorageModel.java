@@ -13,6 +13,7 @@ import io.quiesce.transcript.Origin;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,10 +28,13 @@ import java.util.stream.Stream;
 final class OpenVStorageModel implements Model {
 
     private static final String SPARE_GUEST = "build01";
+    private static final String UP_AGAIN = "up again";
 
     private final ScriptedOpenVStorage hosts;
     /** The guests that should run. */
     private final Set<String> guests = new TreeSet<>(Set.of("db01", "web01"));
+
+    private final Set<String> downInShutdown = new HashSet<>();
 
     private boolean isWholeShutdown;
 
@@ -117,8 +121,11 @@ final class OpenVStorageModel implements Model {
         STORAGE_NODES.stream()
                 .filter(owner -> hosts.isUp(owner) && (node.equals(owner) || node.equals(BACKEND)))
                 .filter(hosts.writes::isUnflushed)
-                .forEach(
-                        owner -> hazards.add(new Hazard("writes are not in the backend", owner, Excuse.DATA_GIVEN_UP)));
+                .forEach(owner -> hazards.add(
+                        node.equals(owner)
+                                ? new Hazard("writes are not in the backend", owner, Excuse.DATA_GIVEN_UP)
+                                // a node that a person has left on keeps its writes
+                                : new Hazard("a node that is up still needs the backend", owner, Excuse.LEFT_OUT)));
         guests.stream()
                 .filter(guest -> hosts.homeOf(guest).equals(node) && runs(guest))
                 .forEach(guest -> hazards.add(new Hazard("a guest runs", guest, Excuse.TWO_PEOPLE)));
@@ -143,10 +150,25 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public Set<Outage> outages() {
-        return guests.stream()
-                .filter(guest -> !runs(guest))
-                .map(guest -> Outage.stopped(hosts.homeOf(guest), guest))
+        Stream<Outage> stopped =
+                guests.stream().filter(guest -> !runs(guest)).map(guest -> Outage.stopped(hosts.homeOf(guest), guest));
+        return Stream.concat(stopped, upAgainInShutdown().map(node -> Outage.of(node, UP_AGAIN)))
                 .collect(Collectors.toSet());
+    }
+
+    /** A run shuts a node down only once. If it comes up again, the person must shut it down by hand. */
+    private Stream<String> upAgainInShutdown() {
+        boolean isGoingDown = hosts.changes().stream()
+                .filter(change -> change.matches("(shutdown|power-on) .*"))
+                .reduce((earlier, later) -> later)
+                .filter(last -> isWholeShutdown && last.startsWith("shutdown "))
+                .isPresent();
+        if (isGoingDown) {
+            downInShutdown.addAll(hosts.off());
+        } else {
+            downInShutdown.clear();
+        }
+        return downInShutdown.stream().filter(hosts::isUp);
     }
 
     @Override
@@ -167,7 +189,11 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public void restore(Outage outage) {
-        start(outage.name());
+        if (outage.name().equals(UP_AGAIN)) {
+            hosts.cutPower(outage.node());
+        } else {
+            start(outage.name());
+        }
     }
 
     /** A guest cannot open its disk without Arakoon. */

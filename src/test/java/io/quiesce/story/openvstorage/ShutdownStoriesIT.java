@@ -329,6 +329,48 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         assertThat(hosts.off()).isEqualTo(ScriptedOpenVStorage.MASTERS);
     }
 
+    @Test
+    void aMasterWhoseRunningGuestWasSkippedAtTheExtrasStaysOn() {
+        StoryRun run = heldInTheFlush();
+        hosts.startWorkload("db01");
+        hosts.fix("ovs-m2", Fault.FROZEN_FLUSH);
+
+        run.failsAt("Task_PowerOffNodes", "ovs-e1", "ovs-e2", "ovs-m1").answer("skip");
+
+        run.endsAt(IS_OFF);
+        assertThat(hosts.off()).containsExactly("ovs-m2", "ovs-m3");
+    }
+
+    @Test
+    void aNodeThatWasSkippedInTheFlushAndAnswersAgainIsFlushedBeforeItGoesOff() {
+        StoryRun run = start(SHUTDOWN);
+        run.asks("Task_ApprovePlan");
+        hosts.loseCommands("ovs-e2", "python2.7 - begin");
+
+        run.approve().failsAt("Task_BeginFlush", "ovs-e2").answer("skip");
+        hosts.fixConnection("ovs-e2");
+
+        run.endsAt(IS_OFF);
+        assertThat(hosts.writes.isUnflushed("ovs-e2")).isFalse();
+        assertThat(hosts.off()).contains("ovs-e2");
+    }
+
+    @Test
+    void aGuestThatWasSkippedAndStillRunsHoldsUpThePowerOff() {
+        StoryRun run = start(SHUTDOWN);
+        run.asks("Task_ApprovePlan");
+        hosts.loseCommands("ovs-e1", "v shutdown");
+        run.approve().failsAt("Task_AskVirtualMachinesToStop", "ovs-e1").answer("skip");
+
+        StoryRun.Question failure = run.failsAt("Task_PowerOffNodes");
+        assertThat(hosts.off()).isEmpty();
+        hosts.fixConnection("ovs-e1");
+        failure.answer("retry");
+
+        run.endsAt(IS_OFF);
+        assertThat(hosts.changes()).containsSubsequence("vm-shutdown web01", "snapshot ovs-e1", "shutdown ovs-e1");
+    }
+
     // The power-off
 
     @Test

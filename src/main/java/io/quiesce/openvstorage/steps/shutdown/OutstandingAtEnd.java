@@ -47,9 +47,18 @@ record OutstandingAtEnd(ShutdownPlan plan, ShutdownRecord record, Set<String> no
             unflushed(flush, rest).ifPresent(debts::add);
         }
         Debt.of(DebtKind.NODES_ON, nodesLeftOn()).ifPresent(debts::add);
-        Stream<String> snapshots = record.flushed() ? volumes() : notDeleted.stream();
+        Stream<String> snapshots = record.flushed()
+                ? volumes()
+                : Stream.concat(notDeleted.stream(), volumesOfSkippedNodes()).distinct();
         Debt.of(DebtKind.SNAPSHOTS, snapshots.map(this::label).toList()).ifPresent(debts::add);
         return debts;
+    }
+
+    /** A node may have made its snapshots before it stopped answering. */
+    private Stream<String> volumesOfSkippedNodes() {
+        return plan.pools().stream()
+                .filter(pool -> notFlushed.contains(pool.node()))
+                .flatMap(PlannedFlush::volumeKeys);
     }
 
     private Optional<Debt> unflushed(Optional<Sample> flush, List<DrainRow> rest) {

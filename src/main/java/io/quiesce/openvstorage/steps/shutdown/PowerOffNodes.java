@@ -16,6 +16,7 @@ import io.quiesce.steps.power.GoOffRequest;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.DrainSettings;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.transcript.Decisions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,7 @@ final class PowerOffNodes implements Step {
     private final GoOffRequest request;
     private final DrainSettings settings;
     private final SecondDrain secondDrain;
+    private final Decisions decisions;
 
     PowerOffNodes(
             ShutdownRecords records,
@@ -63,7 +65,8 @@ final class PowerOffNodes implements Step {
             OwnControllers controllers,
             GoOffRequest request,
             DrainSettings settings,
-            SecondDrain secondDrain) {
+            SecondDrain secondDrain,
+            Decisions decisions) {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
@@ -71,13 +74,14 @@ final class PowerOffNodes implements Step {
         this.request = request;
         this.settings = settings;
         this.secondDrain = secondDrain;
+        this.decisions = decisions;
     }
 
     @Override
     public Outcome run(StepContext context) {
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
         Map<Target, String> machineIds = new TreeMap<>();
-        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(context.runId()), context)) {
+        for (NodeToPowerOff node : PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context)) {
             machineIds.put(new Target(plan.cluster(), node.node()), node.machineId());
         }
         if (machineIds.isEmpty()) {

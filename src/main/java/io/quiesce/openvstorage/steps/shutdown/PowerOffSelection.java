@@ -11,7 +11,9 @@ import io.quiesce.execution.api.StepRefused;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
+import io.quiesce.transcript.Decisions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -42,11 +44,18 @@ public final class PowerOffSelection {
 
     private PowerOffSelection() {}
 
-    /** Returns the selected nodes that the run has not seen down yet. */
-    static List<NodeToPowerOff> stillOn(ShutdownPlan plan, ShutdownRecord record, StepContext context) {
+    /** Returns the selected nodes that the run has not seen down yet, and that no person has chosen to leave on. */
+    static List<NodeToPowerOff> stillOn(
+            ShutdownPlan plan, ShutdownRecord record, Decisions decisions, StepContext context) {
+        Set<String> leftOn = plan.ofOneServer() ? Set.of() : leftOn(decisions, context.runId());
         return of(plan, context.input("group"), context.inputs().getOrDefault("position", "")).stream()
-                .filter(node -> !record.isStopped(node.node()))
+                .filter(node -> !record.isStopped(node.node()) && !leftOn.contains(node.node()))
                 .toList();
+    }
+
+    /** A failure may name a node whose turn comes later. A skip excuses its guests and volumes, so it must stay on. */
+    static Set<String> leftOn(Decisions decisions, String runId) {
+        return decisions.skipped(runId, Set.of(Step.beanOf(PowerOffNodes.class)));
     }
 
     /**

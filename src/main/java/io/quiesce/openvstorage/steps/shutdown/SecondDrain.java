@@ -9,7 +9,9 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
+import io.quiesce.openvstorage.shutdown.PoolToFlush;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
+import io.quiesce.openvstorage.steps.flush.BeginFlush;
 import io.quiesce.openvstorage.steps.flush.FlushConsents;
 import io.quiesce.openvstorage.steps.flush.RepeatedFlush;
 import io.quiesce.openvstorage.steps.flush.SampleFlush;
@@ -42,6 +44,8 @@ public final class SecondDrain {
 
     private static final Set<String> STEPS =
             Set.of(Step.beanOf(PowerOffNodes.class), SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
+    private static final Set<String> FLUSH_STEPS =
+            Set.of(Step.beanOf(BeginFlush.class), Step.beanOf(SampleFlush.class));
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(15);
 
@@ -84,11 +88,13 @@ public final class SecondDrain {
         if (firstFlush.isEmpty()) {
             return Optional.empty();
         }
+        boolean isAllOn = transcript.powerOffRequests(runId).isEmpty();
+        Set<String> recovered = isAllOn ? recovered(context, plan) : Set.of();
         // no probe runs while a question is open, so a guest may have started, written and stopped meanwhile
-        if (context.round() == 0
-                && isRetry(runId)
-                && transcript.powerOffRequests(runId).isEmpty()) {
-            records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE));
+        if (context.round() == 0 && isAllOn && (isRetry(runId) || !recovered.isEmpty())) {
+            // a skipped node may still have its first snapshot
+            records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE)
+                    .withFlushed(record.flushed() || !recovered.isEmpty()));
         }
         SecondFlush state = records.of(runId).secondFlush();
         if (state == SecondFlush.DONE_AFTER_PATCH || (state == SecondFlush.NOT_DUE && !isPatched)) {
@@ -96,9 +102,26 @@ public final class SecondDrain {
         }
         PowerOffPreconditions debts = gate.preconditions(runId, plan);
         Set<String> excused = new TreeSet<>(debts.leftOut());
+        excused.removeAll(recovered);
         excused.addAll(transcript.powerOffRequests(runId).keySet());
         excused.addAll(consents.of(runId, firstFlush).covered());
-        return new Round(context, step, plan, going, excused).play(isPatched);
+        boolean isAfterQuestion =
+                !recovered.isEmpty() || decisions.latestAbout(runId, STEPS).isPresent();
+        return new Round(context, step, plan, going, excused).play(isPatched, isAfterQuestion);
+    }
+
+    /** The nodes that a person skipped in the drain and that answer again. They would go off without a flush. */
+    private Set<String> recovered(StepContext context, ShutdownPlan plan) {
+        Set<String> nodes = new TreeSet<>(decisions.skipped(context.runId(), GuestsOfPlan.STEPS));
+        nodes.addAll(decisions.skipped(context.runId(), FLUSH_STEPS));
+        nodes.retainAll(plan.pools().stream().map(PoolToFlush::node).toList());
+        nodes.removeAll(PowerOffSelection.leftOn(decisions, context.runId()));
+        if (!nodes.isEmpty()) {
+            RunningGuests.read(plan, node -> !nodes.contains(node), context)
+                    .notRead()
+                    .forEach((target, why) -> nodes.remove(target.node()));
+        }
+        return nodes;
     }
 
     private boolean isRetry(String runId) {
@@ -124,12 +147,12 @@ public final class SecondDrain {
             this.excused = excused;
         }
 
-        Optional<Outcome> play(boolean isPatched) {
+        Optional<Outcome> play(boolean isPatched, boolean isAfterQuestion) {
             RunningGuests running = RunningGuests.read(plan, excused::contains, context);
             boolean hasWriters =
                     !running.running().isEmpty() || !running.notRead().isEmpty();
             // a snapshot lacks what is written after it, so one from an earlier try does not count
-            if (hasWriters || context.round() == 0) {
+            if (hasWriters || (context.round() == 0 && isAfterQuestion)) {
                 Optional<Failure> left = flush.deleteSnapshots(context, step, plan, excused);
                 if (left.isPresent()) {
                     return left.map(failure -> Outcome.disturbed(aboutGoing(failure)));

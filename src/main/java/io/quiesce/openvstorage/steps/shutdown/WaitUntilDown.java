@@ -9,6 +9,7 @@ import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.steps.power.PowerWait;
+import io.quiesce.transcript.Decisions;
 import java.util.List;
 import java.util.function.Consumer;
 import org.springframework.stereotype.Component;
@@ -26,18 +27,21 @@ final class WaitUntilDown implements Step {
 
     private final ShutdownRecords records;
     private final PowerWait power;
+    private final Decisions decisions;
 
-    WaitUntilDown(ShutdownRecords records, PowerWait power) {
+    WaitUntilDown(ShutdownRecords records, PowerWait power, Decisions decisions) {
         this.records = records;
         this.power = power;
+        this.decisions = decisions;
     }
 
     @Override
     public Outcome run(StepContext context) {
         ShutdownPlan plan = context.approvedPlan(SurveyedShutdown.class).plan();
-        List<Target> waitedFor = PowerOffSelection.stillOn(plan, records.of(context.runId()), context).stream()
-                .map(node -> new Target(plan.cluster(), node.node()))
-                .toList();
+        List<Target> waitedFor =
+                PowerOffSelection.stillOn(plan, records.of(context.runId()), decisions, context).stream()
+                        .map(node -> new Target(plan.cluster(), node.node()))
+                        .toList();
         Consumer<Target> wentOff =
                 target -> records.change(context.runId(), before -> before.withStopped(target.node(), context.now()));
         return power.untilOff(context, name(), waitedFor, wentOff).orElseGet(Outcome::done);

@@ -9,6 +9,7 @@ import io.quiesce.openvstorage.shutdown.ShutdownPlan.Unflushed;
 import io.quiesce.openvstorage.shutdown.UnflushedWrites;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.plan.Debt;
+import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.drain.DrainRow;
 import io.quiesce.transcript.Sample;
 import java.time.Instant;
@@ -125,5 +126,8 @@ class OutstandingAtEndTest {
                 .containsExactly("4 volumes may hold snapshots of this run");
         assertThat(words(new OutstandingAtEnd(PLAN, OFF, Set.of(), Set.of("vp1/a")).all(true, left(0), List.of())))
                 .containsExactly("1 volume may hold a snapshot of this run");
+        assertThat(new OutstandingAtEnd(PLAN, OFF, Set.of("e1"), Set.of()).all(false, left(0), List.of()))
+                .map(Debt::kind)
+                .containsExactly(DebtKind.SNAPSHOTS);
     }
 }
