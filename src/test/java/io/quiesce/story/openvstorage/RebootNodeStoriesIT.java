@@ -185,6 +185,19 @@ class RebootNodeStoriesIT extends Story<ScriptedOpenVStorage> {
     }
 
     @Test
+    void theNextRunForTheNodeKnowsTheLogsFromBeforeAnAbortedOne() {
+        StoryRun aborted = heldInFlush("ovs-e2");
+        aborted.abort();
+        aborted.endsAt("End_RebootAborted");
+        hosts.fix("ovs-e2", Fault.FROZEN_FLUSH);
+        hosts.setHasLog("ovs-m2", false);
+
+        start(RUNBOOK, Map.of("node", "ovs-e2", "drainLimit", "PT20S"))
+                .approve()
+                .endsAt(OPEN_ISSUES);
+    }
+
+    @Test
     void aMasterThatTheQuorumNeedsCannotBeApproved() {
         hosts.fault("ovs-m2", Fault.ARAKOON_DOWN);
         StoryRun run = reboot("ovs-m1");

@@ -7,13 +7,16 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.health.Diagnosis;
 import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.HealthRecord;
+import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.openvstorage.volumes.Dtl;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.plan.Naming;
+import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,11 +45,20 @@ final class WaitUntilAsBefore implements Step {
     private final EnvironmentProbe probe;
     private final RecordPerRun<HealthRecord> healthRecords;
     private final ChangesInEffect changes;
+    private final ShutdownRecords records;
+    private final ApprovedPlan plans;
 
-    WaitUntilAsBefore(EnvironmentProbe probe, RecordPerRun<HealthRecord> healthRecords, ChangesInEffect changes) {
+    WaitUntilAsBefore(
+            EnvironmentProbe probe,
+            RecordPerRun<HealthRecord> healthRecords,
+            ChangesInEffect changes,
+            ShutdownRecords records,
+            ApprovedPlan plans) {
         this.probe = probe;
         this.healthRecords = healthRecords;
         this.changes = changes;
+        this.records = records;
+        this.plans = plans;
     }
 
     @Override
@@ -57,7 +69,7 @@ final class WaitUntilAsBefore implements Step {
         }
         VolumeSample now = probe.survey(context.cluster(), context).volumeSample();
         List<String> behind = Dtl.notInSync(now, Set.copyOf(before.known()));
-        List<String> lost = Dtl.lost(now, before.withLog());
+        List<String> lost = Dtl.lost(now, hadLog(context, before));
         boolean asBefore = behind.isEmpty() && lost.isEmpty();
         if (!asBefore
                 && context.waited().compareTo(Duration.parse(context.lease().setting("drainLimit"))) < 0) {
@@ -74,5 +86,15 @@ final class WaitUntilAsBefore implements Step {
                     .formatted(Naming.firstFew(lost, NAMED)));
         }
         return Outcome.done(Map.of("asBefore", asBefore));
+    }
+
+    /** If an earlier run for this node was broken off, this run's plan may already have found a log gone. */
+    private Set<String> hadLog(StepContext context, SurveyedShutdown own) {
+        Set<String> volumes = new HashSet<>(own.withLog());
+        records.recentRuns(own.plan().cluster(), context.now()).stream()
+                .flatMap(run -> plans.latest(run, SurveyedShutdown.class).stream())
+                .filter(earlier -> earlier.plan().server().equals(own.plan().server()))
+                .forEach(earlier -> volumes.addAll(earlier.withLog()));
+        return volumes;
     }
 }

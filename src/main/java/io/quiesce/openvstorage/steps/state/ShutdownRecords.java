@@ -90,6 +90,14 @@ public final class ShutdownRecords {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the runs of the last day that took something out of service and did not put it back themselves. */
+    public List<String> recentRuns(String cluster, Instant now) {
+        return memos.latest(MemoKind.SHUTDOWN, cluster, MAX_READ).stream()
+                .filter(row -> row.madeAt().isAfter(now.minus(BROKEN_OFF_WITHIN)))
+                .map(row -> row.runId())
+                .toList();
+    }
+
     List<String> clusters() {
         return memos.clusters(MemoKind.SHUTDOWN);
     }
