@@ -96,7 +96,8 @@ class OutstandingAtEndTest {
 
     @Test
     void volumesThatWereLeftOutOfTheFlushAreNotFlushed() {
-        assertThat(words(after(OFF, "e1").all(true, left(0), List.of()))).containsExactly("2 volumes were not flushed");
+        assertThat(words(after(OFF, "e1").all(true, left(0), List.of())))
+                .containsExactly("2 volumes were not flushed", "2 volumes may hold snapshots of this run");
         assertThat(words(after(OFF, "vp2").all(true, left(0), List.of()))).containsExactly("1 volume was not flushed");
         assertThat(words(after(OFF, "vp1/a").all(true, left(0), List.of())))
                 .containsExactly("1 volume was not flushed");
