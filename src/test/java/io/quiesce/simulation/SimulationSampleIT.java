@@ -11,7 +11,7 @@ class SimulationSampleIT extends Simulation {
             "hosts/reboot/Task_PatchHosts-1/command-stalls/db-1/skip/insist",
             "ovs/shutdown/Task_PowerOffNodes-3/application-starts/ovs-m1/skip",
             "hosts/seed/2",
-            "vxvm/reboot/Task_LeaveCluster-1/peer-disk-fails/vb-1",
+            "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 
     @Test

@@ -2,6 +2,7 @@ package io.quiesce.vxvm.steps;
 
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.STILL_MEMBER;
 
+import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.StepContext;
@@ -12,6 +13,7 @@ import io.quiesce.steps.support.Failures;
 import io.quiesce.steps.support.StackSupport;
 import io.quiesce.steps.support.StartSetting;
 import io.quiesce.vxvm.Vxvm;
+import io.quiesce.vxvm.cluster.Member;
 import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.plan.RemainingFindings;
 import io.quiesce.vxvm.steps.reboot.RebootVeto;
@@ -19,6 +21,7 @@ import io.quiesce.vxvm.steps.state.ClusterMembers;
 import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
+import io.quiesce.vxvm.steps.state.NodeChanges;
 import io.quiesce.vxvm.steps.state.SurveyedLeave;
 import io.quiesce.vxvm.steps.state.SurveyedRejoin;
 import io.quiesce.vxvm.steps.status.CheckMembers;
@@ -56,9 +59,11 @@ public final class VxvmSupport implements StackSupport {
             Map.of("drainLimit", StartSetting.DRAIN_LIMIT));
 
     private final ObjectProvider<LeaveRecords> records;
+    private final ObjectProvider<NodeChanges> changes;
 
-    VxvmSupport(ObjectProvider<LeaveRecords> records) {
+    VxvmSupport(ObjectProvider<LeaveRecords> records, ObjectProvider<NodeChanges> changes) {
         this.records = records;
+        this.changes = changes;
     }
 
     @Override
@@ -96,8 +101,14 @@ public final class VxvmSupport implements StackSupport {
             return Optional.empty();
         }
         return owedBeforeOff(context, going).or(() -> going.stream()
-                .flatMap(target -> RebootVeto.of(target, new ClusterMembers(context).probe(target)).stream())
+                .flatMap(target -> veto(context, target).stream())
                 .findFirst());
+    }
+
+    private Optional<Failure> veto(StepContext context, Target node) {
+        Reading<Member> member = new ClusterMembers(context).probe(node);
+        member.asOptional().ifPresent(now -> changes.getObject().closeIfJoined(context, now.membership()));
+        return RebootVeto.of(node, member);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.quiesce.story.StoryRun;
 import io.quiesce.vxvm.plan.JoinCode;
 import io.quiesce.vxvm.plan.LeaveCode;
 import io.quiesce.vxvm.plan.RemainingCode;
+import io.quiesce.vxvm.steps.state.VxvmFailureReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -198,5 +199,37 @@ class OpenChangeStoriesIT extends SeriesStory<ScriptedVcs> {
         time.pass(Duration.ofMinutes(1));
         assertThat(run.page("live").at("/cluster/button/runbook").asText()).isEqualTo("vxvm-rejoin");
         assertThat(run.openChanges()).hasSameSizeAs(open());
+    }
+
+    @Test
+    void anApplicationThatSomebodyStartsAfterThePlanIsStartedAgainAfterTheReboot() {
+        hosts.stopWorkload("batch");
+        StoryRun run = start("vxvm-reboot-node", NODE).approve();
+        run.until("the leave", () -> !hosts.isMember("vb-2"));
+
+        hosts.startWorkload("batch");
+
+        run.endsAt(BACK);
+        assertThat(hosts.changes()).containsSubsequence("leave vb-2", "halt batch", "reboot vb-2", "start batch");
+        assertRestored();
+    }
+
+    @Test
+    void aNodeThatHasJoinedAgainIsNotListedAsOutAndItsStepIsNotRetried() {
+        hosts.fault("vb-2", Fault.CFS_DOES_NOT_STOP);
+        StoryRun run = start("vxvm-reboot-node", NODE).approve();
+        StoryRun.Question question = run.failsAt("Task_CloseGabPorts");
+        hosts.startVcsByHand("vb-2");
+        hosts.joinByHand("vb-2");
+        question.answer("retry");
+
+        question = run.failsAt("Task_CloseGabPorts").because(VxvmFailureReason.MEMBER_AGAIN);
+
+        assertThat(run.refusedChoices()).containsExactly("retry");
+        assertThat(open()).doesNotContain("vxvm-membership");
+        question.answer("abandon");
+        run.endsAt("End_RebootAbandoned");
+        start("vxvm-rejoin", NODE).approve().endsAt(BACK);
+        assertRestored();
     }
 }

@@ -79,7 +79,10 @@ final class LeaveCluster implements Step {
             steps.recordWait(context, plan, List.of());
             return Outcome.done(Map.of("leftCleanly", false));
         }
-        if (record.leave() == LeaveProgress.OUT && membership.asOptional().isPresent()) {
+        if (record.leave() == LeaveProgress.BACK
+                || (record.leave() == LeaveProgress.OUT
+                        && membership.asOptional().isPresent())) {
+            membership.asOptional().ifPresent(now -> steps.nodeChanges().closeIfJoined(context, now));
             return round.failed(
                     MEMBER_AGAIN,
                     plan.node() + " was out of the cluster and is a member again."
@@ -93,7 +96,7 @@ final class LeaveCluster implements Step {
     private Outcome beginLeave(NodeRound round, LeavePlan plan, LeaveRecord record, Reading<Membership> membership) {
         List<String> obstacles = LeaveObstacles.of(plan, LeaveProbe.before(round, plan, membership));
         if (!obstacles.isEmpty()) {
-            return heldUp(round, plan, obstacles);
+            return round.haltAgain(record).orElseGet(() -> heldUp(round, plan, obstacles));
         }
         passPointOfNoReturn(round, plan);
         Reading<ActReceipt> answer = sendRequest(round, plan);

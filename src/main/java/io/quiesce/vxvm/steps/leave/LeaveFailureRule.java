@@ -3,19 +3,25 @@ package io.quiesce.vxvm.steps.leave;
 import io.quiesce.execution.api.Step;
 import io.quiesce.runbooks.questions.DecisionRule;
 import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.vxvm.steps.recovery.SampleRecovery;
+import io.quiesce.vxvm.steps.state.LeaveProgress;
 import io.quiesce.vxvm.steps.state.LeaveRecord;
 import io.quiesce.vxvm.steps.state.LeaveRecords;
+import java.util.Set;
 import org.springframework.stereotype.Component;
 
 /**
  * Refuses "abandon" once the node may be leaving, because no decision can stop a leave. People may still abandon the
  * run if the failed step is {@link SampleRecovery}. Also refuses to skip <i>Leave cluster</i> before the request was
- * sent, because the node has not left.
+ * sent, because the node has not left. Refuses a retry that cannot succeed, because the node has joined again.
  */
 @Component
 public final class LeaveFailureRule implements DecisionRule {
+
+    private static final Set<String> NEED_NODE_OUT =
+            Set.of("leaveCluster", "closeGabPorts", SharedSteps.PATCH_HOSTS, SharedSteps.REBOOT_HOSTS);
 
     private final LeaveRecords records;
 
@@ -42,10 +48,14 @@ public final class LeaveFailureRule implements DecisionRule {
             throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."
                     + " Try again, or skip what could not be proved.");
         }
+        if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && record.leave() == LeaveProgress.BACK) {
+            throw new DecisionRefused(
+                    record.node() + " has joined the cluster again, and a run takes a node out only once."
+                            + " Put the node back into service, and start a new run.");
+        }
         boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
         if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
-            throw new DecisionRefused(
-                    record.node() + " has not been asked to leave, so there is nothing to skip: try again or abandon.");
+            throw new DecisionRefused(record.node() + " is not leaving, so there is nothing to skip.");
         }
     }
 }

@@ -99,10 +99,11 @@ final class UnmountFileSystems implements Step {
             return movePrimary(round.on(move.primary().toNode()), plan, move.primary());
         }
         if (next instanceof Unmounting.InUse use) {
-            return round.failed(
-                    VOLUMES_OPEN,
-                    "Shared volumes are in use by programs that nobody agreed to cut off: %s."
-                            .formatted(HeldVolumes.summary(use.users())));
+            return round.haltAgain(records.of(round.runId()))
+                    .orElseGet(() -> round.failed(
+                            VOLUMES_OPEN,
+                            "Shared volumes are in use by programs that nobody agreed to cut off: %s."
+                                    .formatted(HeldVolumes.summary(use.users()))));
         }
         if (next instanceof Unmounting.TakeOffline offline) {
             return offline.isMoving()

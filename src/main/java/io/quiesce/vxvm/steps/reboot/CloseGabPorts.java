@@ -52,6 +52,7 @@ final class CloseGabPorts implements Step {
             return round.unanswered(silent);
         }
         Member node = reading.orElseThrow();
+        steps.nodeChanges().closeIfJoined(context, node.membership());
         Outcome outcome = act(round, node);
         if (outcome instanceof Outcome.Failed) {
             // people may abandon the run here and reboot the node by hand

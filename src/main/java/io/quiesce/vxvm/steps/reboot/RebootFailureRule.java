@@ -42,7 +42,7 @@ final class RebootFailureRule implements DecisionRule {
 
     @Override
     public void check(String runId, String choice, DecisionScope scope) {
-        if (OF_LEAVE.contains(scope.step())) {
+        if (OF_LEAVE.contains(scope.step()) || choice.equals("retry")) {
             leave.check(runId, choice, scope);
         } else if (scope.step().equals(SharedSteps.REBOOT_HOSTS)
                 && choice.equals(Decision.SKIP)

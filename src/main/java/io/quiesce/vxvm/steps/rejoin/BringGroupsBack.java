@@ -46,7 +46,9 @@ final class BringGroupsBack implements Step {
         NodeToRestore taken = takenFromNode.of(context);
         NodeRound round = steps.round(this, context, taken.node()).skippedBy(SKIPPING);
         return GroupsBack.bringNext(round, taken, group -> !group.mounts())
-                .orElseGet(() -> startNextApplication(round, taken.record()));
+                .orElseGet(() -> startNextApplication(
+                        round,
+                        steps.nodeChanges().withLateHalts(taken.node().cluster(), context.runId(), taken.record())));
     }
 
     private Outcome startNextApplication(NodeRound round, LeaveRecord record) {

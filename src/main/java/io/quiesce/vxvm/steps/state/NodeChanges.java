@@ -10,6 +10,7 @@ import static io.quiesce.vxvm.steps.state.ChangeKind.PRIMARY;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.plan.OpenChange;
+import io.quiesce.vxvm.cluster.Membership;
 import io.quiesce.vxvm.steps.state.LeaveRecords.DatedLeaveRecord;
 import io.quiesce.vxvm.vcs.GroupMove;
 import io.quiesce.vxvm.volumes.ClusterMount;
@@ -58,6 +59,30 @@ public final class NodeChanges {
         open.close(context, node, kind.id(), name);
     }
 
+    /** Ends the run's leave if its node was out and is a member again, because somebody or a boot has joined it. */
+    public void closeIfJoined(StepContext context, Membership now) {
+        LeaveRecord record = records.of(context.runId());
+        // the rejoin after a run of an earlier release has only this record to go by
+        if (now.isMember() && record.leave() == LeaveProgress.OUT && record.listed()) {
+            close(context, record.node(), MEMBERSHIP, "");
+            records.change(context.runId(), before -> before.withLeave(LeaveProgress.BACK));
+        }
+    }
+
+    /** Adds the applications that the run has halted just before the reboot, because somebody had started them. */
+    public LeaveRecord withLateHalts(String cluster, String runId, LeaveRecord record) {
+        LeaveRecord all = record;
+        for (OpenChanges.Entry entry : open.entries(cluster)) {
+            OpenChange change = entry.change();
+            if (entry.runId().equals(runId)
+                    && change.is(APPLICATION.id())
+                    && change.node().equals(record.node())) {
+                all = all.withApplication(change.name());
+            }
+        }
+        return all;
+    }
+
     /** Returns the names of the node's open changes of this kind. */
     public List<String> names(String cluster, String node, ChangeKind kind) {
         return open.on(cluster, List.of(node)).stream()
@@ -83,7 +108,7 @@ public final class NodeChanges {
         for (Map.Entry<String, Instant> run : runs.entrySet()) {
             LeaveRecord record = records.of(run.getKey());
             if (record.node().equals(node)) {
-                taken = taken.followedBy(stillOpen(cluster, record))
+                taken = taken.followedBy(stillOpen(cluster, withLateHalts(cluster, run.getKey(), record)))
                         .withLeave(isOut ? LeaveProgress.OUT : LeaveProgress.NOT_ASKED);
                 all = Optional.of(new DatedLeaveRecord(run.getKey(), run.getValue(), taken));
             }

@@ -125,6 +125,17 @@ public record NodeRound(
         };
     }
 
+    /**
+     * Halts the record's applications that somebody has started since; empty if none runs. A retry of a later step does
+     * not return to the first halt.
+     */
+    public Optional<Outcome> haltAgain(LeaveRecord record) {
+        return context.cluster().applications().stream()
+                .filter(application -> record.applications().contains(application.name()))
+                .flatMap(application -> change(ApplicationChange.Verb.HALT, application, () -> {}).stream())
+                .findFirst();
+    }
+
     /** Sends a change whose end {@link #awaitEnd} can follow. */
     public Reading<ActReceipt> send(Command change) {
         return ActReceipt.from(steps.changes().send(context, node, change));
