@@ -1,10 +1,15 @@
 #!/usr/bin/env python3
 # Checks that no libvirt or Proxmox guest runs on the host.
-# uses: plugin.py
+# uses: going.py inventory.py plugin.py units.py
+# Arguments: [--ceph-host], to refuse a node that has neither a role nor a unit of Ceph. may-stop lets such a client go.
 import json
+import os
 import shutil
 from typing import Any, List, Sequence
 
+import inventory
+import units
+from going import ROLES
 from plugin import CRITICAL, OK, Result, check, listed, run, verb
 
 
@@ -20,7 +25,14 @@ def decide(guests: Sequence[str]) -> Result:
                   [(guest, "") for guest in guests], advice="Migrate the guests or shut them down first.")
 
 
-def main(_: List[str]) -> Result:
+def is_ceph_host() -> bool:
+    node = inventory.read().node(os.environ.get("QUIESCE_NODE", ""))
+    return bool(node and ROLES.intersection(node.roles) or units.read())
+
+
+def main(arguments: List[str]) -> Result:
+    if "--ceph-host" in arguments and not is_ceph_host():
+        return Result(CRITICAL, "This node is no Ceph host.", advice="Choose a host with the role mon, osd, mgr, mds or rgw.")
     guests: List[str] = []
     if shutil.which("virsh"):
         names = run(["virsh", "-c", "qemu:///system", "list", "--name"], 30)

@@ -106,6 +106,17 @@ class OneConnection(Host):
         self.assertEqual(self.requests()[-1], 'mgr osd ok-to-stop {"ids": ["2", "3", "4"]}')
         self.assertEqual([line for line in self.requests() if " " not in line], ["connect"] * 2)
 
+    def test_nothing_is_prepared_for_hosts_that_cannot_be_spared(self):
+        self.assertEqual(self.call("prepare-reboot.py", "gravel", "slate")[0], 1)
+        self.assertEqual([line for line in self.requests() if " set" in line or " fail " in line], [])
+
+    def test_a_node_without_role_and_unit_is_no_host_to_reboot(self):
+        self.install("systemctl", "")
+        self.assertEqual([self.call("check-guests.py", *words)[0] for words in ([], ["--ceph-host"])], [OK, CRITICAL])
+
+        with mock.patch.dict("os.environ", PATH=str(self.bin), QUIESCE_NODE="gravel", QUIESCE_NODES="gravel 10.0.0.4 osd"):
+            self.assertTrue(script("check-guests").is_ceph_host())
+
     def test_the_record_comes_before_noout_and_the_answer_serves_the_wait(self):
         code, before = self.call("prepare-reboot.py", "basalt")
 

@@ -132,7 +132,11 @@ final class CephScripts extends ScriptedCeph {
             case "record-state" -> change(script, this::recordShutdown);
             case "take-cephfs-down" -> change(script, () -> state.isCephFsDown = true);
             case "set-noout" -> change(script, () -> state.hasGlobalNoout = true);
-            case "set-host-noout", "prepare-reboot" -> change(script, () -> setNoout(hosts));
+            case "prepare-reboot" ->
+                mayStop(hosts, false).equals(ok())
+                        ? change(script, () -> setNoout(hosts))
+                        : says(1, "The cluster cannot spare the host.");
+            case "set-host-noout" -> change(script, () -> setNoout(hosts));
             case "fail-over-manager" -> change(script, () -> {});
             case "restore" -> restore(hosts);
             default -> throw new AssertionError("the model of Ceph does not know the script " + script);

@@ -39,8 +39,6 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
                 .map(line -> line.replace("'", ""))
                 .containsExactly(
                         "may-stop.py ce-1 ce-4",
-                        "check-host.py ce-1 ce-4",
-                        "may-stop.py ce-1 ce-4",
                         "prepare-reboot.py ce-1 ce-4",
                         "may-stop.py ce-1 ce-4",
                         "stop-daemons.py osd mds",
@@ -72,16 +70,16 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
     }
 
     @Test
-    void aWarningThatTheApproverDidNotSeeStopsTheRunBeforeAnyChange() {
+    void aWarningThatTheApproverDidNotSeeStopsTheRunBeforeAnyDaemon() {
         hosts.answer("may-stop", WARNING, "An OSD is down.\nobject: osd.4");
         StoryRun run = reboot("ce-1");
         run.asks("Task_ApprovePlan");
         hosts.answer("may-stop", WARNING, "An OSD and a monitor are down.\nobject: osd.4\nobject: mon.ce-2");
 
-        run.approve().failsAt("Task_Prepare").refuses("operator", "skip").answer("abandon");
+        run.approve().failsAt("Task_StopOsds").refuses("operator", "skip").answer("abandon");
 
         run.endsAt("End_RebootAbandoned");
-        assertThat(hosts.changes()).isEmpty();
+        assertThat(hosts.changes()).containsExactly("run prepare-reboot");
     }
 
     @Test
@@ -147,11 +145,11 @@ class CephRebootStoriesIT extends Story<ScriptedCeph> {
         hosts.answer("may-stop", CRITICAL, "It is not safe.");
 
         failure.answer("retry");
-        run.failsAt("Task_Prepare");
+        run.failsAt("Task_StopOsds");
         run.abort();
 
         run.endsAt("End_RebootAborted");
-        assertThat(hosts.changes()).containsExactly("run prepare-reboot");
+        assertThat(hosts.changes()).containsOnly("run prepare-reboot");
         run.next("ceph-start-host").approve().endsAt("End_HostIsBack");
         assertThat(hosts.lines()).last().asString().contains("restore.py", "ce-1", "ce-4");
     }

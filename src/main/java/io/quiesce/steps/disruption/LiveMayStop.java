@@ -135,6 +135,7 @@ final class LiveMayStop implements MayStop {
         return Outcome.failed(Failure.of(reason, step, "The cluster cannot spare %s now. %s".formatted(names, why))
                 .onNodes(nodes)
                 .skippedBy(
-                        "The run goes on without taking %s down, and puts back what it has stopped.".formatted(names)));
+                        "The run goes on without taking %s down. A reboot then puts back what it has stopped; a stop does not."
+                                .formatted(names)));
     }
 }
