@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.runbooks.TestDiagrams;
@@ -12,7 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.CookieManager;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -75,7 +75,7 @@ class BehindProxyIT {
         assumeThat(isThere("nginx") && isThere("openssl"))
                 .as("nginx and openssl are on this machine")
                 .isTrue();
-        int tls = freePort();
+        int tls = FreePort.find();
         run("openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost"
                 + " -addext subjectAltName=DNS:localhost -keyout quiesce.key -out quiesce.pem");
         Files.writeString(folder.resolve("nginx.conf"), configuration(tls));
@@ -189,12 +189,6 @@ class BehindProxyIT {
     private static boolean isThere(String program) {
         return Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static boolean answers(int port) {

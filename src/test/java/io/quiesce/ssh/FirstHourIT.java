@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.cli.Session;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -165,7 +164,7 @@ class FirstHourIT {
         Files.writeString(folder.resolve("known_hosts"), known(bastion) + known(web1));
         Files.writeString(folder.resolve("bmc"), "planted-password");
         String power = ", power: { redfish: { url: 'http://127.0.0.1:%d', user: a, password-file: bmc } } }";
-        String node = node("a", web1, "sudoer", true).replace(" }", power.formatted(freePort()));
+        String node = node("a", web1, "sudoer", true).replace(" }", power.formatted(FreePort.find()));
 
         assertThat(connect(1, node)).containsExactly("OK OK OK FAILED");
         assertThat(Session.of("check", "--connect", inventory(node.replace("/identity", "/absent")))
@@ -238,7 +237,7 @@ class FirstHourIT {
                 "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -Duser.home='%s' -jar '%s' \"$@\"\n"
                         .formatted(System.getProperty("java.home"), folder, System.getProperty("packagedJar")));
         Files.setPosixFilePermissions(bin.resolve("quiesce"), PosixFilePermissions.fromString("rwx------"));
-        String port = String.valueOf(freePort());
+        String port = String.valueOf(FreePort.find());
         environment.putAll(Map.of(
                 "PATH",
                 bin + File.pathSeparator + System.getenv("PATH"),
@@ -288,11 +287,5 @@ class FirstHourIT {
         process.environment().clear();
         process.environment().putAll(environment);
         return process.start();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

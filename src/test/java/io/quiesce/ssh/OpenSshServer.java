@@ -3,13 +3,12 @@ package io.quiesce.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.FreePort;
 import io.quiesce.command.Target;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.SshAccess;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -79,7 +78,7 @@ final class OpenSshServer implements AutoCloseable {
         write(hostKey, root.resolve("etc/ssh/host_key"));
         identity = write(login, directory.resolve("identity"));
         Files.writeString(root.resolve("etc/ssh/authorized_keys"), PublicKeyEntry.toString(login.getPublic()) + "\n");
-        port = freePort();
+        port = FreePort.find();
         knownHosts = knownHosts(port, hostKey);
         Files.createDirectories(PROGRAMS.resolve("usr"));
         process = new ProcessBuilder(
@@ -101,12 +100,6 @@ final class OpenSshServer implements AutoCloseable {
                         "it ended",
                         () -> assertThat(process.isAlive()).as(log()).isTrue())
                 .until(() -> log().contains("Server listening"));
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static void copy(Path from, Path to) throws IOException {

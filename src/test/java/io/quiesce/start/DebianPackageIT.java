@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.start.DebianMachine.Said;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,7 +56,7 @@ class DebianPackageIT {
     void aNewMachine() throws Exception {
         assumeThat(DebianMachine.missing()).as("what is missing").isEmpty();
         debian = new DebianMachine(scratch);
-        port = freePort();
+        port = FreePort.find();
     }
 
     @AfterEach
@@ -194,11 +193,5 @@ class DebianPackageIT {
         return HttpClient.newHttpClient()
                 .send(request.build(), BodyHandlers.discarding())
                 .statusCode();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

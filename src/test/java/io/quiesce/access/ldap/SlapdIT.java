@@ -8,12 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -78,7 +76,7 @@ class SlapdIT extends WithDirectory {
                                 BASE,
                                 READER,
                                 READERS_PASSWORD));
-        int ldapPort = freePort();
+        int ldapPort = FreePort.find();
         String url = "ldap://127.0.0.1:" + ldapPort;
         ProcessBuilder command = new ProcessBuilder(
                         program.toString(), "-d", "none", "-f", configuration.toString(), "-h", url)
@@ -155,11 +153,5 @@ class SlapdIT extends WithDirectory {
 
     private static ConditionFactory eventually() {
         return soon().ignoreExceptions();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -3,9 +3,8 @@ package io.quiesce.access.oidc;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quiesce.FreePort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +35,7 @@ final class Keycloak {
                  "config": {"claim.name": "groups", "full.path": "false", "id.token.claim": "true"}}]}]}
             """;
 
-    private final int port = freePort();
+    private final int port = FreePort.find();
 
     /** Not 127.0.0.1, so that a browser takes it for another site than Quiesce. */
     private final String root = "http://localhost:" + port;
@@ -107,13 +106,5 @@ final class Keycloak {
                 .retrieve()
                 .body(Discovery.JSON)
                 .get("access_token");
-    }
-
-    static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new AssertionError(e);
-        }
     }
 }

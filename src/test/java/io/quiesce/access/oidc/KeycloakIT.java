@@ -3,6 +3,7 @@ package io.quiesce.access.oidc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.Quiesce;
 import io.quiesce.api.Routes;
@@ -59,7 +60,7 @@ import org.springframework.test.context.DynamicPropertySource;
 @Tag(Part.DIRECTORIES)
 class KeycloakIT {
 
-    private static final int PORT = Keycloak.freePort();
+    private static final int PORT = FreePort.find();
     private static final String HOME = "http://127.0.0.1:" + PORT;
 
     private static Keycloak keycloak;

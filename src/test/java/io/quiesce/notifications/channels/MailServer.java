@@ -7,19 +7,18 @@ import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
 import com.icegreen.greenmail.util.ServerSetup;
+import io.quiesce.FreePort;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A mail server of this process that can go away and come back at the same port. */
 final class MailServer {
 
-    private final int port = freePort();
+    private final int port = FreePort.find();
 
     /** One set of mailboxes for each start of the server. */
     private final List<Managers> mailboxes = new ArrayList<>();
@@ -76,13 +75,5 @@ final class MailServer {
         started.start();
         mailboxes.add(started.getManagers());
         return started;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

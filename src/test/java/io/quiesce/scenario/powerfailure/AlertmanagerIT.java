@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.Runs;
 import io.quiesce.scenario.Desk;
@@ -37,7 +38,7 @@ import org.springframework.test.context.TestPropertySource;
 @Tag(Part.PROGRAMS)
 class AlertmanagerIT extends PowerScenarioIT {
 
-    private static final int PORT = Unpacked.freePort();
+    private static final int PORT = FreePort.find();
     private static final Desk ALERTMANAGER = new Desk(PORT, "quiesce");
 
     private static Process server;

@@ -3,6 +3,7 @@ package io.quiesce.scenario.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quiesce.FreePort;
 import io.quiesce.Runs;
 import io.quiesce.scenario.LabHosts;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class Nut implements AutoCloseable {
     private static final int TIMER_SECONDS = 8;
 
     private final Path root;
-    private final int upsdPort = Unpacked.freePort();
+    private final int upsdPort = FreePort.find();
     private final int quiescePort;
     private final List<Process> daemons = new ArrayList<>();
     private int changes;
