@@ -61,7 +61,7 @@ record PhaseTemplate(
     static final List<PhaseTemplate> ALL = List.of(
             new PhaseTemplate(
                     "run-command",
-                    3,
+                    4,
                     "commandOutcome",
                     List.of("ssh", "shell", "script", "read-only", "retry"),
                     Map.of(),
@@ -73,7 +73,7 @@ record PhaseTemplate(
             onHosts("start-applications", 2, "applicationsOutcome", "service"),
             new PhaseTemplate(
                     "wait-until",
-                    3,
+                    4,
                     "waitOutcome",
                     List.of("poll", "drain", "timeout"),
                     Map.of(),
@@ -88,7 +88,7 @@ record PhaseTemplate(
             new PhaseTemplate(SITE, 1, "seriesOutcome", List.of("site", "tier", "series"), Map.of(), List.of()),
             new PhaseTemplate(
                     "run-check",
-                    1,
+                    2,
                     "checkOutcome",
                     List.of("gate", "monitoring plugin", "health"),
                     Map.of(),
@@ -182,7 +182,17 @@ record PhaseTemplate(
                 draft.field(Binding.HANDED_OVER, input.name(), input);
             }
         }
-        return draft.field(Binding.EXTENSION, STAGE.name(), STAGE).tree();
+        draft.field(Binding.EXTENSION, STAGE.name(), STAGE);
+        effects().forEach(field -> draft.field(Binding.EXTENSION, field.name(), field));
+        return draft.tree();
+    }
+
+    private List<StepInput> effects() {
+        return switch (process) {
+            case "run-command" -> ChangeFields.OF_COMMAND;
+            case "run-check", "wait-until" -> List.of(ChangeFields.CLEARS);
+            default -> List.of();
+        };
     }
 
     List<String> outcomes() {

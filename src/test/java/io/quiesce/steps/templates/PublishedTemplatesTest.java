@@ -128,8 +128,7 @@ class PublishedTemplatesTest {
                 .isEqualTo(template.path("version").asText());
         Map<JsonNode, String> values = new HashMap<>();
         Setting.of(element).forEach(setting -> values.put(setting.binding().of(setting.name()), setting.value()));
-        List.of("leaves", "clears", "disrupts", "repeatAfterPatch")
-                .forEach(name -> values.remove(Binding.EXTENSION.of(name)));
+
         // a task may name its stage beside its template
         if (!(element instanceof CallActivity)) {
             values.remove(Binding.EXTENSION.of(PhaseTemplate.STAGE.name()));

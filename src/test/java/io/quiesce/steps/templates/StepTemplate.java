@@ -35,6 +35,9 @@ record StepTemplate(StepDescription step, Category category) implements Template
         step.inputs().stream()
                 .filter(input -> !input.variable())
                 .forEach(input -> draft.field(Binding.INPUT, input.name(), input));
+        if (step.bean().equals(SharedSteps.RUN_CHECK)) {
+            draft.field(Binding.EXTENSION, ChangeFields.CLEARS.name(), ChangeFields.CLEARS);
+        }
         return draft.tree();
     }
 

@@ -96,11 +96,14 @@ public record DiagramDifference(
                 .toList();
     }
 
-    /** Labels change no command. The template of a call writes a stage, even if it is empty. */
+    /** Labels change no command. A template writes its properties even if they are empty. */
     private static boolean counts(Element element, Set<String> inferred) {
         String name = element.getAttribute("name");
         return switch (element.getLocalName()) {
-            case "property" -> !Set.of("stage", "leaves", "clears").contains(name) && !inferred.contains(name);
+            case "property" ->
+                !Set.of("stage", "leaves", "clears").contains(name)
+                        && !inferred.contains(name)
+                        && !element.getAttribute("value").isBlank();
             case "properties" -> children(element).stream().anyMatch(child -> counts(child, inferred));
             default -> true;
         };
