@@ -11,6 +11,7 @@ class SimulationSampleIT extends Simulation {
             "hosts/reboot/Task_PatchHosts-1/command-stalls/db-1/skip/insist",
             "ovs/shutdown/Task_PowerOffNodes-3/application-starts/ovs-m1/skip",
             "hosts/seed/2",
+            "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",
             "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 

@@ -9,7 +9,9 @@ public enum OpenChangeCode implements FindingCode {
     STILL_IN_EFFECT("Still in effect from an earlier run: {changes}.", "changes"),
     PATCH_RUNS("A patch of Quiesce has not been seen to end on this node. Wait for its end: a reboot or a shutdown"
             + " could leave packages half installed."),
-    COMMAND_RUNS("An earlier run has left a change unfinished: {command}. This run may interrupt it.", "command");
+    COMMAND_RUNS(
+            "An earlier run has left a change unfinished: {command}. The node is not rebooted or shut down until it has ended.",
+            "command");
 
     private final FindingTemplate template;
 

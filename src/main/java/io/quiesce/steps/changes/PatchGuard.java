@@ -12,6 +12,7 @@ import io.quiesce.execution.api.ActGuard;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.hosts.RebootCommands;
 import io.quiesce.hosts.RunningJob;
 import io.quiesce.plan.OpenChange;
 import io.quiesce.power.Power;
@@ -22,13 +23,17 @@ import org.springframework.stereotype.Component;
 
 /**
  * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
- * change, from whichever run or diagram. Thread-safe.
+ * change, from whichever run or diagram. Any other change that an earlier run has left running keeps its node from
+ * being rebooted or shut down. Thread-safe.
  */
 @Component
 final class PatchGuard implements ActGuard {
 
     /** The short id of the command that patches a node. */
     private static final String PATCH = "patch";
+
+    /** The short ids of the requests to go down. One that still runs alters no data, and may be repeated. */
+    private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
 
     private final OpenChanges changes;
 
@@ -56,7 +61,8 @@ final class PatchGuard implements ActGuard {
             }
             String id = new Origin(context.runId(), context.workId(), context.step(), context.person())
                     .actId(target.node(), command.id());
-            List<String> patches = changes.on(target.cluster(), List.of(target.node())).stream()
+            List<OpenChange> open = changes.on(target.cluster(), List.of(target.node()));
+            List<String> patches = open.stream()
                     .filter(change -> change.is(OpenChange.PATCH))
                     .map(OpenChange::name)
                     .toList();
@@ -69,9 +75,31 @@ final class PatchGuard implements ActGuard {
                     return refusal.get();
                 }
             }
+            Optional<CommandResult> busy = takesDown(command) ? earlierCommand(target, open) : Optional.empty();
+            if (busy.isPresent()) {
+                return busy.get();
+            }
             return id.endsWith("." + PATCH)
                     ? begin(target, command, id)
                     : context.runner().run(target, command);
+        }
+
+        private static boolean takesDown(Command command) {
+            return command.kind().isAct()
+                    && (GOING_DOWN.stream().anyMatch(id -> ("." + command.id()).endsWith("." + id))
+                            || RebootCommands.takesNodeDown(command));
+        }
+
+        private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open) {
+            return open.stream()
+                    .filter(change -> change.is(OpenChange.COMMAND))
+                    .filter(change ->
+                            GOING_DOWN.stream().noneMatch(id -> change.name().endsWith("." + id)))
+                    .filter(change -> !RunningJob.runs(target, change.name(), context.runner())
+                            .equals(new Reading.Read<>(false)))
+                    .findFirst()
+                    .map(change ->
+                            new NotStarted(Reason.BUSY, change.phrase() + ". Let it finish or end it, and retry"));
         }
 
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {
