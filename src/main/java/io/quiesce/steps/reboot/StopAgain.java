@@ -11,6 +11,7 @@ import io.quiesce.lease.NodeReboots;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.command.DrawnCommand;
+import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.steps.support.RebootOption;
@@ -35,17 +36,26 @@ final class StopAgain implements Step {
     private final DeployedDiagram diagrams;
     private final SentSteps steps;
     private final DrawnCommand command;
+    private final AnyPlan plans;
 
-    StopAgain(RebootNodes nodes, NodeReboots reboots, DeployedDiagram diagrams, SentSteps steps, DrawnCommand command) {
+    StopAgain(
+            RebootNodes nodes,
+            NodeReboots reboots,
+            DeployedDiagram diagrams,
+            SentSteps steps,
+            DrawnCommand command,
+            AnyPlan plans) {
         this.nodes = nodes;
         this.reboots = reboots;
         this.diagrams = diagrams;
         this.steps = steps;
         this.command = command;
+        this.plans = plans;
     }
 
     @Override
     public Outcome run(StepContext context) {
+        plans.of(context.runId()); // throws unless the plan is approved
         Optional<DrawnAct> stop = RebootOption.PATCH.isOn(context.lease().settings())
                 ? DrawnDisruption.repeatedBy(
                         steps.pathOf(context.workId()),
