@@ -73,6 +73,7 @@ final class CephModel implements Model {
 
     @Override
     public Set<Outage> outages() {
+        startedByPatch.removeIf(daemon -> !state.runs(daemon));
         Set<Outage> outages = new HashSet<>();
         state.down(CephState.DAEMONS).stream()
                 .filter(daemon -> hosts.isUp(daemon.host()))

@@ -37,6 +37,7 @@ final class Person {
     private static final int MAX_STOPS = 40;
     private static final int MAX_ADVISED_RUNS = 8;
     private static final Duration HOURS = Duration.ofHours(5);
+    private static final Duration RECOVERY = Duration.ofMinutes(1);
     private static final Set<String> HARMLESS =
             Set.of("approve", "reject", "retry", "wait", "abandon", "resume", "stop", "put-back");
 
@@ -50,6 +51,7 @@ final class Person {
     private final Desk operator;
     private final List<String> moves = new ArrayList<>();
     private final Set<String> seenTasks = new HashSet<>();
+    private final Set<String> repairedAt = new HashSet<>();
     /** The runs that the person has started, the latest first. */
     private final Deque<String> started = new ArrayDeque<>();
 
@@ -128,6 +130,10 @@ final class Person {
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
         if (move.isEmpty()) {
             repair();
+            if (!repairedAt.add(run + element)) {
+                // whoever is asked again gives the cluster time to recover
+                stage.time.pass(RECOVERY);
+            }
             if (tasks().contains(task)) {
                 question = read(run, task, element);
                 answer(question, element, choices(question).get(0));
