@@ -124,7 +124,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
                 .filteredOn(step -> step.path("what").asText().contains("install-updates"))
                 .extracting(step -> step.path("node").asText())
                 .containsExactly("each node");
-        assertThat(plan.path("checks").findValuesAsText("subject")).containsExactly("db-1, db-2");
+        assertThat(plan.path("checks").findValuesAsText("subject")).containsOnlyOnce("db-1, db-2");
         assertThat(hosts.changes()).isEmpty();
         run.approve().endsAt(DONE);
 
@@ -164,7 +164,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
                         Output.EMPTY));
         StoryRun run = start(rolling(childWithCheck("list-guests").deploy(engine()), "all"));
         assertThat(run.asks(APPROVE).shows("planView").path("findings"))
-                .filteredOn(finding -> finding.path("code").asText().equals(CheckCode.WARNING.id()))
+                .filteredOn(finding -> finding.path("text").asText().contains("Guests run."))
                 .extracting(finding -> finding.path("subject").asText())
                 .containsExactly("db-1, db-2");
         onSecond.set("object: vm-1\nobject: vm-2\n");
@@ -268,6 +268,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
         hosts.fault("db-1", Fault.REFUSES_REBOOT);
         StoryRun run = start(RUNBOOK).approve();
         abandon(run, "db-1");
+        hosts.startWorkload("ledger");
         run.failsAt(RUN_SERIES, "db-1").answer("skip");
         run.endsAt(LEFT);
         assertThat(states(run)).containsExactly(SKIPPED, TurnState.DONE);
@@ -402,7 +403,9 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
 
     @Test
     void aPlanOnlySeriesHasTheAnswerOfItsWorstChild() {
-        start(RUNBOOK, Map.of("planOnly", true)).endsAt("PlanReady");
+        start(RUNBOOK, Map.of("planOnly", true, "onlyNodes", "standby")).endsAt("PlanReady");
+        // db-1 has the only copy of ledger
+        start(RUNBOOK, Map.of("planOnly", true)).endsAt("PlanHasWarnings");
         hosts.fault("db-2", Fault.UNHEALTHY);
         start(RUNBOOK, Map.of("planOnly", true)).endsAt("PlanBlocked");
 
@@ -417,7 +420,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
             readOnlyEnds.endWhatHangs();
             return ScriptedCluster.prints("OK");
         });
-        String runbook = rolling(childWithCheck("slow-check").deploy(engine()), "primary");
+        String runbook = rolling(childWithCheck("slow-check").deploy(engine()), "standby");
         StoryRun run = start(runbook, Map.of("planOnly", true));
         clock.putForward(twoThirds);
 
