@@ -54,7 +54,14 @@ class StepTemplateTest {
     void fieldsAreOfTheKindsThatCamunda7Has() {
         assertThat(Templates.STEPS.all()).allSatisfy(step -> assertThat(
                         new StepTemplate(step, Category.SHARED).tree().findValuesAsText("type"))
-                .isSubsetOf("Hidden", "property", "String", "Text", "Dropdown", "camunda:inputParameter"));
+                .isSubsetOf(
+                        "Hidden",
+                        "property",
+                        "String",
+                        "Text",
+                        "Dropdown",
+                        "camunda:inputParameter",
+                        "camunda:property"));
     }
 
     @Test
