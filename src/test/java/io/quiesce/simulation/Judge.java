@@ -29,6 +29,9 @@ final class Judge {
 
     private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
 
+    /** It does not probe: it passes over a silent node if any other will do, and fails otherwise. */
+    private static final String DRAWN_CHANGE = "Task_ActByCommand";
+
     /** What was true when a command was sent. */
     record Sending(StepRound step, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
 
@@ -129,7 +132,7 @@ final class Judge {
     void probed(String node) {
         if (world.isUp(node)) {
             foundDown.remove(node);
-        } else {
+        } else if (!step.step().equals(DRAWN_CHANGE)) {
             foundDown.add(node);
         }
     }
@@ -221,16 +224,15 @@ final class Judge {
     List<String> ended(Ending ending) {
         Map<Outage, String> ours = world.ours();
         if (BACK.matcher(ending.end()).matches()) {
-            boolean isKnowing =
-                    leftOut.contains(ending.run()) && ending.end().matches("End_(Hosts|Cluster|Env|Site).*");
+
             ours.keySet().stream()
-                    .filter(outage -> ending.nodes().contains(outage.node()) && !isKnowing)
+                    .filter(outage -> ending.nodes().contains(outage.node()) && !isKnowing(ending))
                     .forEach(
                             outage -> report("done with something out of service", "%s, but %s", ending.end(), outage));
-            ending.nodes().stream()
-                    .filter(node -> !world.isUp(node) && foundDown.contains(node) && !isKnowing)
-                    .filter(node -> !ending.end().equals("End_NodesAreRebooted"))
-                    .forEach(node -> report("back with a node down", "%s, but %s is down", ending.end(), node));
+            if (ending.nodes().size() == 1) {
+                seenDown(ending)
+                        .forEach(node -> report("back with a node down", "%s, but %s is down", ending.end(), node));
+            }
         }
         if (OFF.matcher(ending.end()).matches() && !leftOut.contains(ending.run())) {
             ending.nodes().stream()
@@ -248,6 +250,21 @@ final class Judge {
                         ending.busy().stream().map(node -> "running"))
                 .distinct()
                 .toList();
+    }
+
+    /** The nodes that a run has found down although it ends as "back". The summary of a whole cluster must count them. */
+    List<String> seenDown(Ending ending) {
+        return BACK.matcher(ending.end()).matches()
+                        && !ending.end().equals("End_NodesAreRebooted")
+                        && !isKnowing(ending)
+                ? ending.nodes().stream()
+                        .filter(node -> !world.isUp(node) && foundDown.contains(node))
+                        .toList()
+                : List.of();
+    }
+
+    private boolean isKnowing(Ending ending) {
+        return leftOut.contains(ending.run()) && ending.end().matches("End_(Hosts|Cluster|Env|Site).*");
     }
 
     /** @param where such as "the end of a run" */

@@ -1,5 +1,7 @@
 package io.quiesce.simulation;
 
+import static org.awaitility.Awaitility.await;
+
 import io.quiesce.command.CommandRunner;
 import io.quiesce.execution.api.ActGuard;
 import io.quiesce.execution.api.Step;
@@ -14,6 +16,7 @@ import io.quiesce.story.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.RuntimeService;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -75,10 +78,8 @@ final class Stage {
     }
 
     private void clear() {
-        RuntimeService runtime = beans.getBean(RuntimeService.class);
         column("select id_ from act_ru_execution where id_ = root_proc_inst_id_")
-                .forEach(
-                        run -> runtime.deleteProcessInstanceIfExists(run, "the case is over", true, true, true, false));
+                .forEach(this::delete);
         jdbc.sql("delete from work where state = 'QUEUED'").update();
         time.runWhatIsDue();
         jdbc.sql("set referential_integrity false").update();
@@ -86,6 +87,15 @@ final class Stage {
                 .update());
         jdbc.sql("delete from act_ge_bytearray where type_ = 3").update();
         jdbc.sql("set referential_integrity true").update();
+    }
+
+    /** After a failed case a step may still be at work, and hand its result to the run at this very moment. */
+    private void delete(String run) {
+        await().pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .ignoreException(OptimisticLockingException.class)
+                .untilAsserted(() -> beans.getBean(RuntimeService.class)
+                        .deleteProcessInstanceIfExists(run, "the case is over", true, true, true, false));
     }
 
     /** Takes the state of a cluster, as the button Check now does. */

@@ -42,6 +42,7 @@ final class Trial {
     private final Map<String, String> active = new LinkedHashMap<>();
 
     private final Map<String, List<String>> toBeNamed = new LinkedHashMap<>();
+    private final Map<String, List<String>> toBeSummarised = new HashMap<>();
     private StepRound step = StepRound.NONE;
     private int blows;
 
@@ -158,7 +159,9 @@ final class Trial {
                                 "select text_ from act_hi_varinst where proc_inst_id_ = ? and name_ = 'outcome'", run));
                 tell("the run %sends at %s".formatted(node.isEmpty() ? "" : "for " + node + " ", end));
                 List<String> nodes = node.isEmpty() ? nodesOf(run, end) : List.of(node);
-                toBeNamed.put(run, judge.ended(new Judge.Ending(run, end, nodes, wire.busyFor(run))));
+                Judge.Ending ending = new Judge.Ending(run, end, nodes, wire.busyFor(run));
+                toBeNamed.put(run, judge.ended(ending));
+                toBeSummarised.put(run, judge.seenDown(ending).isEmpty() ? List.of() : List.of(" node"));
             }
         }
     }
@@ -194,7 +197,8 @@ final class Trial {
     }
 
     private void judgeLeftovers(String run) {
-        List<String> words = world.model.leftovers(run);
+        List<String> words = Stream.concat(world.model.leftovers(run).stream(), toBeSummarised.remove(run).stream())
+                .toList();
         if (!words.isEmpty()) {
             Desk.Answer page = new Desk(stage.port, "operator").get("/runs/%s/live".formatted(run));
             judge.requireNamed(words, page.body().at("/run/ending").asText(), "the summary of a run");
