@@ -34,7 +34,8 @@ final class Person {
     /** Retries, or starts the exercise once more, although nothing is repaired. */
     static final String INSIST = "insist";
 
-    private static final int MAX_STOPS = 40;
+    private static final int MAX_STOPS = 30;
+    private static final int MAX_FUTILE_RETRIES = 2;
     private static final int MAX_ADVISED_RUNS = 8;
     private static final Duration HOURS = Duration.ofHours(5);
     private static final Duration RECOVERY = Duration.ofMinutes(1);
@@ -51,7 +52,7 @@ final class Person {
     private final Desk operator;
     private final List<String> moves = new ArrayList<>();
     private final Set<String> seenTasks = new HashSet<>();
-    private final Set<String> repairedAt = new HashSet<>();
+    private final Map<String, Integer> repairedAt = new HashMap<>();
     /** The runs that the person has started, the latest first. */
     private final Deque<String> started = new ArrayDeque<>();
 
@@ -130,13 +131,21 @@ final class Person {
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
         if (move.isEmpty()) {
             repair();
-            if (!repairedAt.add(run + element)) {
+            int times = repairedAt.merge(run + element, 1, Integer::sum);
+            if (times > 1) {
                 // whoever is asked again gives the cluster time to recover
                 stage.time.pass(RECOVERY);
             }
             if (tasks().contains(task)) {
                 question = read(run, task, element);
-                answer(question, element, choices(question).get(0));
+                // a run does not go back to what the person has skipped, and one failure says that it needs a new plan
+                boolean givesUp = times > MAX_FUTILE_RETRIES
+                        && (trial.judge.isLeftOut(run) || failure(run, element).endsWith("vxvm.no-successor"))
+                        && choices(question).contains("abandon");
+                answer(
+                        question,
+                        element,
+                        givesUp ? "abandon" : choices(question).get(0));
             }
         } else if (move.get().equals(LATER)) {
             stage.time.pass(HOURS);

@@ -25,7 +25,8 @@ public final class VxvmStepSentences {
     public static final String IF_QUESTION_IS_SKIPPED =
             "Only this step is left out. The node does not leave until the cluster can spare it.";
     public static final String BECAME_MASTER =
-            "The node has become the master since the plan was made, and the plan names nobody to hand the role to.";
+            "The node has become the master since the plan was made, and the plan names nobody to hand the role to."
+                    + " A retry does not change that: abandon and start again, or skip.";
 
     private VxvmStepSentences() {}
 
