@@ -17,9 +17,12 @@ public final class RebootCommands {
     private RebootCommands() {}
 
     public static boolean takesNodeDown(Command command) {
+        return command.kind() == Command.Kind.LAST_ACT || takesNodeDown(command.line());
+    }
+
+    public static boolean takesNodeDown(String line) {
         try {
-            return command.kind() == Command.Kind.LAST_ACT
-                    || ShellLine.of(command.line()).commands().stream().anyMatch(RebootCommands::takesNodeDown);
+            return ShellLine.of(line).commands().stream().anyMatch(RebootCommands::takesNodeDown);
         } catch (IllegalArgumentException tooDeep) {
             return false;
         }

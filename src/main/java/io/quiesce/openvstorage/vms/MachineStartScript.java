@@ -51,7 +51,7 @@ final class MachineStartScript {
                         ? new Read<>(new MachineStart.MachineGone())
                         : new NotRead<>("libvirt did not answer: " + onOneLine(rest.lines()), exited);
             case "lost" -> new NotRead<>("libvirt did not answer after the start: " + onOneLine(rest.lines()), exited);
-            default -> throw new Unreadable(WHAT, Reading.endingText(exited), "one known word");
+            default -> VirtualMachines.withoutKeyword(WHAT, exited);
         };
     }
 

@@ -186,9 +186,16 @@ public final class VirtualMachines {
                 isGone(rest)
                         ? new Read<>(new MachineStopReply(MachineStopOutcome.GONE, rest))
                         : new NotRead<>("libvirt did not answer: " + rest, exited);
-            default ->
-                throw new Unreadable("a request to a virtual machine", Reading.endingText(exited), "one known word");
+            default -> withoutKeyword("a request to a virtual machine", exited);
         };
+    }
+
+    /** A script that has failed before its answer, as on a broken disk, is for a person to decide on. */
+    static <T> Reading<T> withoutKeyword(String what, Exited exited) {
+        if (exited.ok()) {
+            throw new Unreadable(what, Reading.endingText(exited), "one known word");
+        }
+        return new NotRead<>("the command failed, " + Reading.endingText(exited), exited);
     }
 
     static boolean isGone(String said) {

@@ -18,12 +18,14 @@ import io.quiesce.plan.OpenChange;
 import io.quiesce.power.Power;
 import io.quiesce.transcript.Origin;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 /**
  * Keeps each patch as an open change from before it is sent until its end is seen. Meanwhile its node gets no other
- * change, from whichever run or diagram. Any other change that an earlier run has left running keeps its node from
+ * change, from whichever run or diagram. Any other change that this or an earlier run has left running keeps its node from
  * being rebooted or shut down. Thread-safe.
  */
 @Component
@@ -36,9 +38,11 @@ final class PatchGuard implements ActGuard {
     private static final List<String> GOING_DOWN = List.of("reboot", "power-off");
 
     private final OpenChanges changes;
+    private final HeldActs held;
 
-    PatchGuard(OpenChanges changes) {
+    PatchGuard(OpenChanges changes, HeldActs held) {
         this.changes = changes;
+        this.held = held;
     }
 
     @Override
@@ -91,15 +95,18 @@ final class PatchGuard implements ActGuard {
         }
 
         private Optional<CommandResult> earlierCommand(Target target, List<OpenChange> open) {
-            return open.stream()
+            Map<String, String> phrases = new TreeMap<>();
+            open.stream()
                     .filter(change -> change.is(OpenChange.COMMAND))
-                    .filter(change ->
-                            GOING_DOWN.stream().noneMatch(id -> change.name().endsWith("." + id)))
-                    .filter(change -> !RunningJob.runs(target, change.name(), context.runner())
-                            .equals(new Reading.Read<>(false)))
+                    .forEach(change -> phrases.put(change.name(), change.phrase()));
+            held.unended(context.runId()).stream()
+                    .filter(own -> own.node().equals(target.node()) && !RebootCommands.takesNodeDown(own.line()))
+                    .forEach(own -> phrases.put(own.id(), "an earlier command of this run is still running"));
+            return phrases.keySet().stream()
+                    .filter(id -> GOING_DOWN.stream().noneMatch(end -> id.endsWith("." + end)))
+                    .filter(id -> !RunningJob.runs(target, id, context.runner()).equals(new Reading.Read<>(false)))
                     .findFirst()
-                    .map(change ->
-                            new NotStarted(Reason.BUSY, change.phrase() + ". Let it finish or end it, and retry"));
+                    .map(id -> new NotStarted(Reason.BUSY, phrases.get(id) + ". Let it finish or end it, and retry"));
         }
 
         private Optional<CommandResult> refusal(Target target, Command command, String patch) {

@@ -6,6 +6,7 @@ import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /** After "retry" every broker may be started again. Refuses "force_boot" if a forced boot cannot help. */
@@ -30,10 +31,16 @@ final class DecideRabbitMqRule implements DecisionRule {
         if (choice.equals("retry")) {
             rabbitRecords.change(runId, record -> record.afresh(Instant.now(clock)));
         }
-        if (choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()) {
-            throw new DecisionRefused(
-                    "No boot can be forced: either a broker runs, which the others are to join, or it is"
-                            + " not known of any master that its broker does not run.");
-        }
+        whyNot(runId, choice).ifPresent(why -> {
+            throw new DecisionRefused(why);
+        });
+    }
+
+    @Override
+    public Optional<String> whyNot(String runId, String choice) {
+        return choice.equals("force_boot") && rabbitRecords.of(runId).force().isEmpty()
+                ? Optional.of("No boot can be forced: either a broker runs, which the others are to join, or it is"
+                        + " not known of any master that its broker does not run.")
+                : Optional.empty();
     }
 }
