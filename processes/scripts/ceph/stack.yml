@@ -19,6 +19,10 @@ packages:
   # Debian only
   - libsqlite3-mod-ceph*
   - radosgw
+# Their warnings are about clients or guests, so no approval in advance accepts them.
+data-checks:
+  - check-guests.py
+  - check-unknown-clients.py
 # `inventory import` gives the hosts of these Ansible groups a role. The names are those of ceph-ansible and cephadm-ansible.
 groups:
   mons: mon

@@ -98,6 +98,13 @@ class State(unittest.TestCase):
         self.assertEqual(self.data(bed)[0], UNKNOWN)
         self.assertEqual(script("check-pgs-clean").decide(bed).status, CRITICAL)
 
+    def test_on_battery_with_go_on_degraded_pgs_pass_and_inactive_ones_do_not(self):
+        decide = script("check-pgs-clean").decide
+
+        self.assertEqual(decide(Bed().pgs("active+undersized+degraded")).status, CRITICAL)
+        self.assertEqual(decide(Bed().pgs("active+undersized+degraded"), True).status, OK)
+        self.assertEqual(decide(Bed().pgs("undersized+peered"), True).status, CRITICAL)
+
     def test_only_quiesces_own_flags_have_a_remedy(self):
         flags = script("check-flags").decide
 

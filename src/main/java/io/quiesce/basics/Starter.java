@@ -15,6 +15,9 @@ public final class Starter {
     /** The group in which Quiesce acts for a reported power failure. No real group can have a space either. */
     public static final String POWER_FAILURE = "a power failure";
 
+    /** A further group for that, if two people have approved the shutdown in advance. */
+    public static final String IN_ADVANCE = "an approval in advance";
+
     private Starter() {}
 
     public static boolean isAutomatic(String name) {

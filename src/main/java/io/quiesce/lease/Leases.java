@@ -7,12 +7,15 @@ import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +81,21 @@ public final class Leases {
         }
         clearRow(loanKey(cluster), lease.runId());
         insert(loanKey(cluster), lease, parentId, null);
+    }
+
+    /** Whether {@link #take} would succeed now. */
+    public boolean isFree(String cluster) {
+        return of(cluster).flatMap(this::refusalBy).isEmpty();
+    }
+
+    /** Sets what a run leaves out, as if it had been started so. Call it before the run makes its plan. */
+    public void leaveOut(Lease lease, Collection<String> names) {
+        Map<String, String> settings = new HashMap<>(lease.settings());
+        settings.put(Lease.LEAVE_OUT, String.join(", ", names));
+        transcript.write(() -> Stream.of("lease", "read_only_run")
+                .forEach(table -> jdbc.sql("update %s set settings = ? where root_id = ?".formatted(table))
+                        .params(Json.write(settings), lease.runId())
+                        .update()));
     }
 
     /** Lets no further child borrow from the run. */

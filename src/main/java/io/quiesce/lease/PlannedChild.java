@@ -12,6 +12,9 @@ import java.util.List;
  */
 public record PlannedChild(String runId, String hash, List<Finding> onlyNoted) {
 
+    /** For a child that its parent's plan only names. Its own plan needs an approval of its own. */
+    public static final PlannedChild NONE = new PlannedChild("", "");
+
     public PlannedChild {
         onlyNoted = List.copyOf(onlyNoted);
     }

@@ -72,6 +72,15 @@ public final class Plans {
                 .optional();
     }
 
+    /** Returns the plan that was approved last for a cluster or site, other than that of the given run. */
+    public Optional<StoredPlan> lastApproved(String cluster, String otherThan) {
+        String sql =
+                """
+                select * from plan where cluster = ? and root_id <> ? and approved_at is not null
+                order by approved_at desc fetch first 1 rows only""";
+        return jdbc.sql(sql).params(cluster, otherThan).query(Plans::read).optional();
+    }
+
     /** Returns the approver of each run's current plan, by run id. Runs without an approval are omitted. */
     public Map<String, String> approvers(Collection<String> runIds) {
         Map<String, String> approvers = new HashMap<>();

@@ -24,6 +24,7 @@ public record Approval(
         long no,
         List<String> clusters,
         boolean backend,
+        IfNotReady ifNotReady,
         String reason,
         Instant until,
         String askedBy,
@@ -59,6 +60,10 @@ public record Approval(
         public String label() {
             return label;
         }
+    }
+
+    boolean goesOn() {
+        return ifNotReady == IfNotReady.GO_ON;
     }
 
     /** Returns the last day on which the approval is valid. */
@@ -106,9 +111,10 @@ public record Approval(
     }
 
     /**
-     * Describes the parts of a plan that the approval does not cover. It covers no risk that was unknown at the time.
+     * Describes the parts of a plan that the approval does not cover.
      *
      * @param backendToo whether the plan powers the backend nodes off
+     * @param findings those that {@link Acceptance} has left
      * @return a sentence; empty if the approval covers the plan
      */
     Optional<String> missing(boolean backendToo, List<Finding> findings) {

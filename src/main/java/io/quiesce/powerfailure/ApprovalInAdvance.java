@@ -1,20 +1,26 @@
 package io.quiesce.powerfailure;
 
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
+import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.lease.PlannedChild;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.TimeFormat;
 import io.quiesce.runbooks.questions.StandingApproval;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /**
- * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if that has only
- * notes. The approval for a site covers the runs of its clusters in the same way.
+ * The standing approval for a power failure. It holds no plan: it covers the first plan of a shutdown if {@link Acceptance} finds no obstacle in it. The approval for a site covers the runs of its clusters in the same way.
  */
 @Component
 final class ApprovalInAdvance implements StandingApproval {
@@ -34,15 +40,26 @@ final class ApprovalInAdvance implements StandingApproval {
     private final Plans plans;
     private final OnBehalf onBehalf;
     private final Clock clock;
+    private final Acceptance acceptance;
+    private final ChildRuns children;
 
     ApprovalInAdvance(
-            PowerFailureRuns runs, Approvals approvals, Leases leases, Plans plans, OnBehalf onBehalf, Clock clock) {
+            PowerFailureRuns runs,
+            Approvals approvals,
+            Leases leases,
+            Plans plans,
+            OnBehalf onBehalf,
+            Clock clock,
+            Acceptance acceptance,
+            ChildRuns children) {
         this.runs = runs;
         this.approvals = approvals;
         this.leases = leases;
         this.plans = plans;
         this.onBehalf = onBehalf;
         this.clock = clock;
+        this.acceptance = acceptance;
+        this.children = children;
     }
 
     @Override
@@ -64,7 +81,7 @@ final class ApprovalInAdvance implements StandingApproval {
         if (outage == null) {
             return new NotCovered("No power failure is reported.");
         }
-        if (outage.reportedAt().plus(FRESH).isBefore(Instant.now(clock))) {
+        if (outage.reportedAt().plus(FRESH).isBefore(Instant.now(clock)) && !isPlannedLate(runId)) {
             return new NotCovered("Nobody has reported since %s that the power is away."
                     .formatted(TimeFormat.text(outage.reportedAt())));
         }
@@ -74,23 +91,44 @@ final class ApprovalInAdvance implements StandingApproval {
         if (plan.isEmpty()) {
             return new NotCovered("The plan has changed since it was made.");
         }
-        boolean backendToo = "true".equals(leases.ofRun(runId).settings().get("powerOffBackend"));
+        Lease lease = leases.ofRun(runId);
+        boolean backendToo = "true".equals(lease.settings().get("powerOffBackend"));
         Optional<String> refusal = Optional.of("Nobody has approved the shutdown of this cluster.");
         for (Approval approval : approvals.of(outage.cluster(), outage.failedAt())) {
             refusal = onBehalf.lacks(approval)
                     .or(() -> onBehalf.lacksFor(outage.cluster(), approval))
-                    .or(() -> approval.missing(backendToo, plan.get().findings()))
+                    .or(() -> approval.missing(backendToo, acceptance.obstacles(approval, lease.cluster(), plan.get())))
                     .or(() -> approvals.stillCounts(approval.no())
                             ? Optional.empty()
                             : Optional.of("The approval in advance was withdrawn."));
             if (refusal.isEmpty()) {
-                return new Covered(new Grant(String.valueOf(approval.approvedBy()), comment(approval)));
+                return new Covered(new Grant(
+                        String.valueOf(approval.approvedBy()),
+                        comment(approval, plan.get().findings())));
             }
         }
         return new NotCovered(refusal.orElseThrow());
     }
 
-    private static String comment(Approval approval) {
+    /** Its site has begun on a fresh report, and the first tiers may take longer than that stays fresh. */
+    private boolean isPlannedLate(String runId) {
+        return children.of(runId)
+                .map(ChildRun::planned)
+                .filter(PlannedChild.NONE::equals)
+                .isPresent();
+    }
+
+    private static String comment(Approval approval, List<Finding> findings) {
+        List<Finding> accepted = findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .toList();
+        String text = describe(approval);
+        return accepted.isEmpty()
+                ? text
+                : Finding.abridged(text + " · Accepted in both names: " + Finding.sentences(accepted, accepted.size()));
+    }
+
+    private static String describe(Approval approval) {
         String approvedAt = TimeFormat.text(Objects.requireNonNull(approval.approvedAt()));
         String until = TimeFormat.text(approval.until());
         return "Approved in advance by %s and %s on %s, until %s: %s"

@@ -40,17 +40,24 @@ public final class ApprovalRequests {
     }
 
     /** Stores a request and notifies the approvers. */
-    public void ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
+    public void ask(
+            List<String> clusters,
+            boolean backend,
+            IfNotReady ifNotReady,
+            String reason,
+            Instant until,
+            String person) {
         LocalDate lastDay = Approval.lastDay(until, TimeFormat.zone());
         transaction.executeWithoutResult(status -> {
-            long no = approvals.ask(clusters, backend, reason, until, person);
+            long no = approvals.ask(clusters, backend, ifNotReady, reason, until, person);
             appeal.ask(
                     subject(no),
                     Approval.APPROVER,
                     clusters,
                     "Approve a shutdown for when the power fails?",
-                    "%s asks for it. It counts until the end of %s. The backend nodes %s. Reason: %s"
-                            .formatted(person, lastDay, backend ? "go off too" : "stay on", reason),
+                    "%s asks for it. It counts until the end of %s. The backend nodes %s. %s Reason: %s"
+                            .formatted(
+                                    person, lastDay, backend ? "go off too" : "stay on", ifNotReady.sentence(), reason),
                     "in-advance");
             record(no, person, "Asked for");
         });
@@ -101,7 +108,8 @@ public final class ApprovalRequests {
                             .with("approval", no)
                             .with("requestedBy", approval.askedBy())
                             .with("until", approval.until())
-                            .with("backend", approval.backend()));
+                            .with("backend", approval.backend())
+                            .with("ifNotReady", approval.ifNotReady().word()));
         }
     }
 

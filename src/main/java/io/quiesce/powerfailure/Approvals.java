@@ -31,13 +31,26 @@ public final class Approvals {
     }
 
     /** Stores a request, and returns its number. */
-    long ask(List<String> clusters, boolean backend, String reason, Instant until, String person) {
+    long ask(
+            List<String> clusters,
+            boolean backend,
+            IfNotReady ifNotReady,
+            String reason,
+            Instant until,
+            String person) {
         KeyHolder no = new GeneratedKeyHolder();
         jdbc.sql(
                         """
-                        insert into approval_in_advance (clusters, backend, reason, until, asked_by, asked_at)
-                        values (?, ?, ?, ?, ?, ?)""")
-                .params(String.join(",", clusters), backend, reason, time(until), person, time(Instant.now(clock)))
+                        insert into approval_in_advance (clusters, backend, if_not_ready, reason, until, asked_by, asked_at)
+                        values (?, ?, ?, ?, ?, ?, ?)""")
+                .params(
+                        String.join(",", clusters),
+                        backend,
+                        ifNotReady.word(),
+                        reason,
+                        time(until),
+                        person,
+                        time(Instant.now(clock)))
                 .update(no, "no");
         return Objects.requireNonNull(no.getKey()).longValue();
     }
@@ -124,6 +137,7 @@ public final class Approvals {
                 row.getLong("no"),
                 List.of(row.getString("clusters").split(",")),
                 row.getBoolean("backend"),
+                IfNotReady.of(row.getString("if_not_ready")).orElse(IfNotReady.ASK),
                 row.getString("reason"),
                 row.getObject("until", OffsetDateTime.class).toInstant(),
                 row.getString("asked_by"),

@@ -4,7 +4,7 @@ import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState.PowerUnknown;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.hosts.ShutdownNodes;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
@@ -22,22 +22,28 @@ final class NodeProbes {
     /** Takes the place of a step's id in the transcript. */
     private static final String STEP = "Power failure";
 
-    private final PresenceProbe presenceProbe;
+    /** Takes the place of a run's id, if no shutdown of the cluster has ever been reported. */
+    private static final String NO_RUN = "power-failure";
+
+    private final ShutdownNodes nodes;
     private final Transcript transcript;
     private final CommandRunner wire;
+    private final ShutdownRuns shutdowns;
 
-    NodeProbes(PresenceProbe presenceProbe, Transcript transcript, CommandRunner wire) {
-        this.presenceProbe = presenceProbe;
+    NodeProbes(ShutdownNodes nodes, Transcript transcript, CommandRunner wire, ShutdownRuns shutdowns) {
+        this.nodes = nodes;
         this.transcript = transcript;
         this.wire = wire;
+        this.shutdowns = shutdowns;
     }
 
-    /** Whether all of these nodes pass the test. Probes one node first, so that a running cluster is not kept waiting. */
-    boolean all(List<Target> nodes, Predicate<Sighting> test, String run, String person) {
-        CommandRunner runner = runner(run, person);
-        Predicate<List<Target>> pass = some -> some.isEmpty()
-                || presenceProbe.ask(some, runner).values().stream().allMatch(test);
-        return !nodes.isEmpty() && pass.test(nodes.subList(0, 1)) && pass.test(nodes.subList(1, nodes.size()));
+    /** Whether all nodes that the shutdown of this cluster or site powers off pass the test. */
+    boolean all(String name, Predicate<Sighting> test, Optional<String> run, String person) {
+        boolean backendToo = shutdowns.includesBackend(name);
+        List<Target> targets = shutdowns.clustersOf(name).stream()
+                .flatMap(cluster -> nodes.of(cluster, backendToo).stream())
+                .toList();
+        return nodes.areAll(targets, test, runner(run.orElse(NO_RUN), person));
     }
 
     /** Asks the BMCs of these nodes in turn, until one reports no power state. Returns empty if they all do. */

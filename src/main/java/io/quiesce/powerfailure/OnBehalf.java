@@ -33,6 +33,11 @@ final class OnBehalf {
         return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE)).acts(identity, act);
     }
 
+    /** Like {@link #ofOperator}, for the start of a shutdown that is approved in advance. */
+    <T> T inAdvance(String person, Supplier<T> act) {
+        return new Respondent(person, List.of(OPERATOR, Starter.POWER_FAILURE, Starter.IN_ADVANCE)).acts(identity, act);
+    }
+
     void ofOperator(String person, Runnable act) {
         ofOperator(person, () -> {
             act.run();

@@ -17,6 +17,8 @@ final class PowerAlarms {
     static final String GOES_ON =
             "Quiesce rejects a plan that still waits. A shutdown that was approved goes on: abort it if nobody wants it.";
 
+    private static final String ON_ITS_WAY = "The power fails, and a shutdown is on its way";
+
     private final Alarm alarm;
     private final RefusedAttempts attempts;
     private final Clock clock;
@@ -33,7 +35,11 @@ final class PowerAlarms {
 
     void shutdownIsOnItsWay(String run, String cluster) {
         String id = run + "-" + Instant.now(clock).toEpochMilli();
-        alarm.raise(id, run, cluster, "The power fails, and a shutdown is on its way", "");
+        alarm.raise(id, run, cluster, ON_ITS_WAY, "");
+    }
+
+    void siteIsOnItsWay(String run, PowerReport report) {
+        alarm.raise(hourlyKey(report, run), run, report.cluster(), ON_ITS_WAY, "");
     }
 
     void shutdownCannotBegin(PowerReport report, String why) {

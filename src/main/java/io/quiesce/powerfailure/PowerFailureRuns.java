@@ -33,6 +33,9 @@ final class PowerFailureRuns implements AutomaticAnswers {
 
     private static final String IS_HANDLED = "exists (select 1 from power_failure_question q where q.task_id = T.ID_)";
 
+    private static final String OF_RUN_OR_PARENT =
+            "root_id = coalesce((select parent_id from child_run where child_id = ?), ?)";
+
     private final JdbcClient jdbc;
     private final Clock clock;
 
@@ -64,13 +67,20 @@ final class PowerFailureRuns implements AutomaticAnswers {
         }
     }
 
+    /** Records a report that only repeats the last one. The open questions raise no further alarm. */
+    void repeat(String run) {
+        jdbc.sql("update power_failure_run set reported_at = ? where root_id = ? and back_at is null")
+                .params(now(), run)
+                .update();
+    }
+
     /** Hands a run's power failure on to the run that replaces it. This is no new report, so its times stay. */
     void replace(String run, String replacement) {
         jdbc.sql(
                         """
                         insert into power_failure_run
                             (root_id, cluster, begun_by_it, reported_by, failed_at, reported_at, replaced_runs)
-                        select cast(? as varchar(64)), cluster, begun_by_it, reported_by, failed_at, reported_at,
+                        select cast(? as varchar(64)), cluster, true, reported_by, failed_at, reported_at,
                             replaced_runs + 1
                         from power_failure_run where root_id = ?""")
                 .params(replacement, run)
@@ -86,21 +96,83 @@ final class PowerFailureRuns implements AutomaticAnswers {
     }
 
     /** A power failure that is not over. */
-    record Outage(String cluster, Instant failedAt, Instant reportedAt) {}
+    record Outage(
+            String cluster,
+            Instant failedAt,
+            Instant reportedAt,
+            String reportedBy,
+            boolean begunByIt,
+            int replacedRuns) {}
 
     /** Returns the ongoing failure that was reported for this run or its parent. Locks it like {@link #lock}. */
     Optional<Outage> lockOutage(String run) {
-        String sql =
-                """
-                select * from power_failure_run where back_at is null
-                and root_id = coalesce((select parent_id from child_run where child_id = ?), ?) for update""";
-        return jdbc.sql(sql)
+        return outage(run, " for update");
+    }
+
+    /** Like {@link #lockOutage}, without the lock. */
+    Optional<Outage> outage(String run) {
+        return outage(run, "");
+    }
+
+    private Optional<Outage> outage(String run, String lock) {
+        return jdbc.sql("select * from power_failure_run where back_at is null and " + OF_RUN_OR_PARENT + lock)
                 .params(run, run)
                 .query((row, index) -> new Outage(
                         row.getString("cluster"),
                         row.getObject("failed_at", OffsetDateTime.class).toInstant(),
-                        row.getObject("reported_at", OffsetDateTime.class).toInstant()))
+                        row.getObject("reported_at", OffsetDateTime.class).toInstant(),
+                        row.getString("reported_by"),
+                        row.getBoolean("begun_by_it"),
+                        row.getInt("replaced_runs")))
                 .optional();
+    }
+
+    /** Whether a failure was reported for this run or its parent, over or not. */
+    boolean contains(String run) {
+        return !jdbc.sql("select root_id from power_failure_run where " + OF_RUN_OR_PARENT)
+                .params(run, run)
+                .query(String.class)
+                .list()
+                .isEmpty();
+    }
+
+    /** Returns the active runs whose failure is not over, and was last reported after this time. */
+    List<String> active(Instant reportedSince) {
+        String sql =
+                """
+                select root_id from power_failure_run r where back_at is null and reported_at > ?
+                and exists (select 1 from lease l where l.root_id = r.root_id)""";
+        return jdbc.sql(sql)
+                .param(reportedSince.atOffset(ZoneOffset.UTC))
+                .query((row, index) -> row.getString(1))
+                .list();
+    }
+
+    /**
+     * An open user task.
+     *
+     * @param asker the root run that has it
+     * @param isHandled whether Quiesce has looked at it, and left it to people
+     */
+    record OpenTask(String id, String key, String asker, boolean isClaimed, boolean isHandled) {}
+
+    /** Returns the open tasks of any run and of its children, oldest first. */
+    List<OpenTask> tasksOf(String run) {
+        String sql =
+                """
+                select T.ID_, T.TASK_DEF_KEY_, E.ROOT_PROC_INST_ID_, T.ASSIGNEE_ is not null, %s
+                from ACT_RU_TASK T join ACT_RU_EXECUTION E on E.ID_ = T.PROC_INST_ID_
+                where E.ROOT_PROC_INST_ID_ = ? or E.ROOT_PROC_INST_ID_ in (select child_id from child_run where parent_id = ?)
+                order by T.CREATE_TIME_, T.ID_""";
+        return jdbc.sql(sql.formatted(IS_HANDLED))
+                .params(run, run)
+                .query((row, index) -> new OpenTask(
+                        row.getString(1),
+                        String.valueOf(row.getString(2)),
+                        row.getString(3),
+                        row.getBoolean(4),
+                        row.getBoolean(5)))
+                .list();
     }
 
     /** Records that the cluster's power is back. Returns the runs, active or not, for which it was still out. */

@@ -13,6 +13,11 @@ import java.time.Instant;
 record PowerReport(String cluster, String person, Instant failedAt) {
 
     PowerReportOutcome outcome(ReportState state, String run, String text) {
-        return new PowerReportOutcome(cluster, state, run, text);
+        return new PowerReportOutcome(
+                cluster, state, run, text, state == ReportState.refused || state == ReportState.started);
+    }
+
+    PowerReportOutcome running(String run, String text, boolean isApproved) {
+        return new PowerReportOutcome(cluster, ReportState.running, run, text, !isApproved);
     }
 }

@@ -1,6 +1,5 @@
 package io.quiesce.powerfailure;
 
-import io.quiesce.command.Target;
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
 import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.support.Sighting;
@@ -29,15 +28,18 @@ final class PowerReports {
     private static final String SWITCHED_ON =
             "The cluster was shut down for this power failure, and has been switched on since. A retry starts nothing.";
 
+    private static final String ENDING =
+            "The run %s is being ended, which takes about five minutes at most. Then the shutdown begins by itself.";
+
     private final PowerFailureRows failures;
     private final PowerFailureRuns runs;
     private final ShutdownRuns shutdowns;
     private final NodeProbes probes;
     private final PowerAlarms alarms;
-    private final OnBehalf onBehalf;
+    private final WaitingPlans waiting;
     private final TransactionTemplate transaction;
     private final Clock clock;
-    private final ShutdownParts parts;
+    private final Preemption preemption;
 
     PowerReports(
             PowerFailureRows failures,
@@ -45,19 +47,19 @@ final class PowerReports {
             ShutdownRuns shutdowns,
             NodeProbes probes,
             PowerAlarms alarms,
-            OnBehalf onBehalf,
+            WaitingPlans waiting,
             TransactionTemplate transaction,
             Clock clock,
-            ShutdownParts parts) {
+            Preemption preemption) {
         this.failures = failures;
         this.runs = runs;
         this.shutdowns = shutdowns;
         this.probes = probes;
         this.alarms = alarms;
-        this.onBehalf = onBehalf;
+        this.waiting = waiting;
         this.transaction = transaction;
         this.clock = clock;
-        this.parts = parts;
+        this.preemption = preemption;
     }
 
     /** Whether a report of the script of earlier releases would, at this moment, be its automatic retry. */
@@ -88,58 +90,108 @@ final class PowerReports {
         }
         return join(report, isRetry)
                 .or(() -> shutdowns.ofSite(cluster).map(run -> leaveToSite(run, report, isRetry)))
-                .or(() -> runs.latest(cluster).flatMap(last -> after(last, report, isRetry, endedWell)))
-                .orElseGet(() -> start(report));
+                .orElseGet(() -> begin(report, isRetry, endedWell));
     }
 
     /** The site's run may be waiting for a person, who does not know yet that the power is away. */
     private PowerReportOutcome leaveToSite(String run, PowerReport report, boolean isRetry) {
         if (!isRetry) {
-            writeOnce(() -> alarms.shutdownIsOnItsWay(run, report.cluster()));
+            writeOnce(() -> alarms.siteIsOnItsWay(run, report));
         }
-        return report.outcome(ReportState.running, run, "The shutdown of its site is on its way.");
+        return progress(run, report, "The shutdown of its site is on its way.");
     }
 
-    /** Handles a report after a shutdown that is over or being aborted. Returns empty if that has no bearing on it. */
-    private Optional<PowerReportOutcome> after(
-            PowerFailureRun last, PowerReport report, boolean isRetry, Predicate<String> endedWell) {
-        boolean isSameFailure = last.belongsTo(report);
-        if (isSameFailure && !endedWell.test(last.id())) {
+    /** Answers <i>running</i> only if no plan waits for a person. */
+    private PowerReportOutcome progress(String run, PowerReport report, String text) {
+        Optional<String> cause = waiting.renew(run);
+        boolean isApproved = shutdowns.isApproved(run);
+        if (cause.isPresent()) {
+            return report.outcome(
+                    ReportState.refused, shutdowns.running(report.cluster()).orElse(run), cause.get());
+        }
+        // the last plan was blocked, and the caller must not stop repeating before the new one is known
+        return !isApproved
+                        && runs.outage(run)
+                                .filter(outage -> outage.replacedRuns() > 0)
+                                .isPresent()
+                ? report.outcome(
+                        ReportState.refused, run, "The last plan could not be approved, and is being made again.")
+                : report.running(run, text, isApproved);
+    }
+
+    /** Handles a report for which no shutdown is in progress. */
+    private PowerReportOutcome begin(PowerReport report, boolean isRetry, Predicate<String> endedWell) {
+        Optional<String> last = runs.latest(report.cluster())
+                .filter(run -> run.belongsTo(report))
+                .map(PowerFailureRun::id);
+        if (last.isPresent() && !endedWell.test(last.get())) {
             // a concurrent report may have started this run just now
-            return join(report, isRetry).or(() -> Optional.of(ignored(report, last.id(), STOPPED)));
+            return join(report, isRetry).orElseGet(() -> ignored(report, last.get(), STOPPED));
         }
-        if (!isSameFailure && !parts.knowsAllNodes(report.cluster(), last.id())) {
-            return Optional.empty();
-        }
-        List<Target> nodes =
-                parts.nodesToPowerOff(report.cluster(), last.id(), shutdowns.includesBackend(report.cluster()));
+        boolean isStale = isRetry && last.isPresent();
+        Optional<String> ending = isStale ? Optional.empty() : preemption.clearWay(report);
         // silence counts without a BMC's word only for nodes that were shut down during this very failure
-        if (probes.all(nodes, isSameFailure ? Sighting::isDown : Sighting::isProvedOff, last.id(), report.person())) {
-            return Optional.of(report.outcome(ReportState.off, last.id(), "The cluster is off already."));
+        Optional<PowerReportOutcome> off = ending.isEmpty()
+                ? off(report, last.isPresent() ? Sighting::isDown : Sighting::isProvedOff)
+                : Optional.empty();
+        if (off.isPresent()) {
+            return off.get();
         }
-        if (!isSameFailure) {
-            return Optional.empty();
+        if (isStale) {
+            return ignored(report, last.orElseThrow(), SWITCHED_ON);
         }
-        // the nodes are on again, so the power has been back, although nobody reported that
-        return Optional.of(
-                isRetry
-                        ? ignored(report, last.id(), SWITCHED_ON)
-                        : start(new PowerReport(
-                                report.cluster(),
-                                report.person(),
-                                failures.renew(report.cluster()).failedAt())));
+        // after a shutdown the nodes are on again, so the power has been back, although nobody reported that
+        PowerReport current = last.isEmpty()
+                ? report
+                : new PowerReport(
+                        report.cluster(),
+                        report.person(),
+                        failures.renew(report.cluster()).failedAt());
+        return ending.map(run -> refused(current, ENDING.formatted(run))).orElseGet(() -> start(current));
+    }
+
+    private Optional<PowerReportOutcome> off(PowerReport report, Predicate<Sighting> test) {
+        Optional<String> last = runs.latest(report.cluster()).map(PowerFailureRun::id);
+        return probes.all(report.cluster(), test, last, report.person())
+                ? Optional.of(report.outcome(ReportState.off, last.orElse(""), "The cluster is off already."))
+                : Optional.empty();
+    }
+
+    /** Starts the shutdown that has waited for the end of a run, unless one has begun since or the power is back. */
+    void resume(YieldingRuns.Yielding ended) {
+        String cluster = ended.reported();
+        boolean hasBegun =
+                shutdowns.running(cluster).or(() -> shutdowns.ofSite(cluster)).isPresent()
+                        || runs.latest(cluster)
+                                .filter(last -> !last.reportedAt().isBefore(ended.since()))
+                                .isPresent();
+        failures.of(cluster)
+                .filter(failure -> !hasBegun && failure.isOngoing(Instant.now(clock)))
+                .map(failure -> new PowerReport(cluster, ended.reportedBy(), failure.failedAt()))
+                .filter(report -> preemption.clearWay(report).isEmpty()
+                        && off(report, Sighting::isProvedOff).isEmpty())
+                .ifPresent(this::start);
     }
 
     private Optional<PowerReportOutcome> join(PowerReport report, boolean isRetry) {
         Optional<String> running = shutdowns.running(report.cluster()).filter(run -> !shutdowns.isAborted(run));
-        return running.filter(run -> (isRetry && isKnown(run, report)) || attach(run, report))
-                .map(run -> report.outcome(ReportState.running, run, "A shutdown is on its way already."));
+        return running.filter(run -> isRepetition(run, report, isRetry) || attach(run, report))
+                .map(run -> progress(run, report, "A shutdown is on its way already."));
     }
 
-    private boolean isKnown(String run, PowerReport report) {
-        return runs.latest(report.cluster())
-                .filter(last -> last.id().equals(run) && last.belongsTo(report))
-                .isPresent();
+    /** A script that keeps trying must not raise an alarm each time. Its report still keeps the approval fresh. */
+    private boolean isRepetition(String run, PowerReport report, boolean isRetry) {
+        Optional<PowerFailureRun> known =
+                runs.latest(report.cluster()).filter(last -> last.id().equals(run) && last.belongsTo(report));
+        boolean isRecent = known.filter(last -> isRecent(last.reportedAt())).isPresent();
+        if (isRecent && !isRetry) {
+            runs.repeat(run);
+        }
+        return isRecent || (isRetry && known.isPresent());
+    }
+
+    private boolean isRecent(Instant report) {
+        return Instant.now(clock).isBefore(report.plus(WaitingPlans.PAUSE));
     }
 
     /** Records the report for a running shutdown. Returns false if the run has ended in the meantime. */
@@ -161,8 +213,7 @@ final class PowerReports {
 
     private PowerReportOutcome start(PowerReport report) {
         try {
-            return Objects.requireNonNull(
-                    onBehalf.ofOperator(report.person(), () -> transaction.execute(status -> startUnlessBack(report))));
+            return Objects.requireNonNull(transaction.execute(status -> startUnlessBack(report)));
         } catch (RuntimeException e) {
             String why = Refusal.among(e).map(Refusal::getMessage).orElse(e.toString());
             // a concurrent report of the same failure may have started the run
@@ -209,7 +260,8 @@ final class PowerReports {
             List<String> affected = runs.back(cluster, person);
             Optional<String> running = shutdowns.running(cluster).filter(affected::contains);
             alarms.powerIsBack(cluster, running.isPresent());
-            return running.map(run -> new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON));
+            return running.map(
+                    run -> new PowerReportOutcome(cluster, ReportState.running, run, PowerAlarms.GOES_ON, false));
         }));
     }
 }

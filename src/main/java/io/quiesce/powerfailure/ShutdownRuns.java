@@ -2,6 +2,7 @@ package io.quiesce.powerfailure;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
@@ -11,11 +12,15 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.series.TurnState;
+import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.transcript.Decisions;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Finds the running shutdown of a cluster, or starts one for a power failure. */
@@ -35,6 +40,7 @@ final class ShutdownRuns {
     private final Plans plans;
     private final SeriesStore series;
     private final PowerFailureRuns failures;
+    private final OnBehalf onBehalf;
 
     ShutdownRuns(
             Inventory inventory,
@@ -46,7 +52,8 @@ final class ShutdownRuns {
             RunbookVersions versions,
             Plans plans,
             SeriesStore series,
-            PowerFailureRuns failures) {
+            PowerFailureRuns failures,
+            OnBehalf onBehalf) {
         this.inventory = inventory;
         this.runbooks = runbooks;
         this.further = further;
@@ -57,6 +64,7 @@ final class ShutdownRuns {
         this.plans = plans;
         this.series = series;
         this.failures = failures;
+        this.onBehalf = onBehalf;
     }
 
     /** Returns the clusters and sites with a runbook that shuts them down by a plan and needs only the usual start form. */
@@ -93,15 +101,61 @@ final class ShutdownRuns {
         return inventory.site(name).isPresent();
     }
 
+    /** Returns the cluster of this name, or those clusters of this site that have a shutdown. */
+    List<Cluster> clustersOf(String name) {
+        return inventory.site(name).map(Site::clusters).orElse(List.of(name)).stream()
+                .flatMap(each -> inventory.cluster(each).stream())
+                .filter(cluster ->
+                        versions.forStart(cluster.name(), runbook(cluster)).isPresent())
+                .toList();
+    }
+
+    /** Returns the runs that hold a lock which the shutdown needs, other than shutdowns that are approved. */
+    List<String> locksInTheWay(String name) {
+        return Stream.concat(Stream.of(name), clustersOf(name).stream().map(Cluster::name))
+                .flatMap(each -> leases.of(each).stream())
+                .flatMap(held -> leases.ofRunIfAny(held.runId()).stream())
+                .filter(holder -> !isUnderWay(holder))
+                .map(Lease::runId)
+                .distinct()
+                .toList();
+    }
+
+    /** A user's copy of a shutdown has an id that begins like the original's. */
+    private boolean isUnderWay(Lease holder) {
+        return inventory
+                        .clusterOrSite(holder.cluster())
+                        .filter(its -> holder.runbook().startsWith(runbook(its)))
+                        .isPresent()
+                && leases.runExists(holder.runId())
+                && isApproved(holder.runId())
+                && !isAborted(holder.runId());
+    }
+
+    boolean isApproved(String run) {
+        return plans.of(run).map(StoredPlan::approvedBy).isPresent();
+    }
+
     /** Returns the shutdown of a site that will take this cluster down: one that is approved, or that a failure drives. */
     Optional<String> ofSite(String cluster) {
-        return leases.of(cluster)
-                .flatMap(held -> leases.ofRunIfAny(held.runId()))
-                .flatMap(holder -> inventory.site(holder.cluster()))
-                .flatMap(site -> running(site.name()))
-                .filter(run -> plans.of(run).map(StoredPlan::approvedBy).isPresent()
-                        || failures.lockOutage(run).isPresent())
-                .filter(run -> !isAborted(run) && !skips(run, cluster));
+        return inventory.sites().stream()
+                .filter(site -> site.clusters().contains(cluster))
+                .flatMap(site -> running(site.name()).stream())
+                .filter(run -> isApproved(run) || failures.outage(run).isPresent())
+                .filter(run -> leases.ofRunIfAny(run)
+                        .filter(site -> !LeaveOut.of(site).has(cluster))
+                        .isPresent())
+                .filter(run -> !isAborted(run) && !skips(run, cluster))
+                .findFirst();
+    }
+
+    /** Returns the approval in advance that would count for a failure now. One with go-on comes first. */
+    Optional<Approval> approval(String name) {
+        return approvals.of(name).stream()
+                .filter(each -> onBehalf.lacks(each)
+                        .or(() -> onBehalf.lacksFor(name, each))
+                        .isEmpty())
+                .max(Comparator.comparing(Approval::goesOn));
     }
 
     private boolean skips(String run, String cluster) {
@@ -121,18 +175,25 @@ final class ShutdownRuns {
 
     /** Returns the id of the new run. */
     String start(String cluster, String person) {
-        Map<String, Object> variables = new HashMap<>();
-        variables.put("cluster", cluster);
-        variables.put("reason", "The power fails, as %s reported.".formatted(person));
-        variables.put("drainLimit", ASK_AFTER);
-        String runbook = runbook(inventory.require(cluster));
+        Map<String, Object> variables = variables(cluster, "The power fails, as %s reported.".formatted(person));
+        Supplier<String> start = () -> versions.start(runbookOf(cluster), variables);
+        return approval(cluster).isPresent() ? onBehalf.inAdvance(person, start) : onBehalf.ofOperator(person, start);
+    }
+
+    String runbookOf(String cluster) {
+        return runbook(inventory.require(cluster));
+    }
+
+    Map<String, Object> variables(String cluster, String reason) {
+        Map<String, Object> variables =
+                new HashMap<>(Map.of("cluster", cluster, "reason", reason, "drainLimit", ASK_AFTER));
         // one approval can name clusters of several stacks, and only some have backend nodes
         if (includesBackend(cluster)
-                && runbooks.startOf(runbook)
+                && runbooks.startOf(runbookOf(cluster))
                         .filter(start -> start.takes("powerOffBackend"))
                         .isPresent()) {
             variables.put("powerOffBackend", true);
         }
-        return versions.start(runbook, variables);
+        return variables;
     }
 }

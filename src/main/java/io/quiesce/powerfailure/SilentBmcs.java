@@ -3,22 +3,26 @@ package io.quiesce.powerfailure;
 import io.quiesce.basics.DaemonThreads;
 import io.quiesce.command.Target;
 import io.quiesce.database.DatabaseTrouble;
+import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
+import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
 import io.quiesce.power.PowerState.PowerUnknown;
+import io.quiesce.steps.series.SiteCode;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.camunda.bpm.engine.FormService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -45,17 +49,15 @@ final class SilentBmcs implements DisposableBean {
     private static final String COMMENT = "The BMCs answer again. Quiesce makes a new plan in a new run.";
 
     private final PowerFailureRuns runs;
-    private final PowerFailureRows failures;
-    private final ShutdownRuns shutdowns;
     private final Leases leases;
     private final Plans plans;
     private final Approvals approvals;
     private final NodeProbes probes;
     private final PowerAlarms alarms;
-    private final FormService forms;
-    private final OnBehalf onBehalf;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final ChildRuns children;
+    private final WaitingPlans waiting;
 
     /** A silent BMC blocks for seconds, which the shared scheduler must not. */
     private final ExecutorService thread = Executors.newSingleThreadExecutor(DaemonThreads.named("silent-bmcs"));
@@ -65,35 +67,27 @@ final class SilentBmcs implements DisposableBean {
     /** The runs in which a BMC refused the login. More tries would only get the account locked. */
     private final Set<String> loginRefused = ConcurrentHashMap.newKeySet();
 
-    private final ShutdownParts parts;
-
     SilentBmcs(
             PowerFailureRuns runs,
-            PowerFailureRows failures,
-            ShutdownRuns shutdowns,
             Leases leases,
             Plans plans,
             Approvals approvals,
             NodeProbes probes,
             PowerAlarms alarms,
-            FormService forms,
-            OnBehalf onBehalf,
             TransactionTemplate transaction,
             Clock clock,
-            ShutdownParts parts) {
+            ChildRuns children,
+            WaitingPlans waiting) {
         this.runs = runs;
-        this.failures = failures;
-        this.shutdowns = shutdowns;
         this.leases = leases;
         this.plans = plans;
         this.approvals = approvals;
         this.probes = probes;
         this.alarms = alarms;
-        this.forms = forms;
-        this.onBehalf = onBehalf;
         this.transaction = transaction;
         this.clock = clock;
-        this.parts = parts;
+        this.children = children;
+        this.waiting = waiting;
     }
 
     @Scheduled(fixedDelay = 10_000)
@@ -125,9 +119,8 @@ final class SilentBmcs implements DisposableBean {
                 .filter(plan -> !onlyObstacles(cluster, plan.findings()).isEmpty())
                 .stream()
                 // the plan of a site merges its findings, so the nodes come from those of its clusters
-                .flatMap(plan -> parts.of(cluster, question.run()).stream())
-                .flatMap(
-                        part -> onlyObstacles(part.cluster().name(), part.plan().findings()).stream())
+                .flatMap(plan -> plansOf(cluster, question.run()).entrySet().stream())
+                .flatMap(part -> onlyObstacles(part.getKey(), part.getValue().findings()).stream())
                 .toList();
         if (silent.isEmpty()
                 || loginRefused.contains(question.run())
@@ -138,16 +131,17 @@ final class SilentBmcs implements DisposableBean {
         if (failure.filter(PowerUnknown::loginRefused).isPresent()) {
             loginRefused.add(question.run());
         } else if (failure.isEmpty()) {
-            onBehalf.ofOperator(
-                    question.reportedBy(),
-                    () -> transaction.executeWithoutResult(status -> replace(question, cluster)));
+            transaction.executeWithoutResult(status -> runs.outage(question.run())
+                    .flatMap(outage -> waiting.replace(question.run(), question.task(), outage, COMMENT))
+                    .ifPresent(run -> alarms.shutdownBegins(run, cluster)));
         }
     }
 
     /** Returns the nodes whose BMC was silent; empty if the plan has any other finding that is more than a note. */
     static List<Target> onlyObstacles(String cluster, List<Finding> findings) {
         List<Finding> obstacles = findings.stream()
-                .filter(finding -> finding.severity() != FindingSeverity.INFORMS)
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS
+                        && !SiteCode.STAYS_ON.id().equals(finding.code()))
                 .toList();
         return obstacles.stream().allMatch(finding -> SILENT_BMC.equals(finding.kind()))
                 ? obstacles.stream()
@@ -156,15 +150,12 @@ final class SilentBmcs implements DisposableBean {
                 : List.of();
     }
 
-    /** If the new run cannot start, the rejection is rolled back and the old plan goes on waiting. */
-    private void replace(PowerFailureQuestion question, String cluster) {
-        if (failures.lockAndIsBack(cluster)) {
-            return;
-        }
-        forms.submitTaskForm(question.task(), Map.of("decision", "reject", "comment", COMMENT));
-        String run = shutdowns.start(cluster, question.reportedBy());
-        runs.replace(question.run(), run);
-        alarms.shutdownBegins(run, cluster);
+    /** Returns the plan of a cluster's run, or those of a site's clusters, by the name of the cluster. */
+    private Map<String, StoredPlan> plansOf(String cluster, String run) {
+        Map<String, StoredPlan> found = new TreeMap<>();
+        children.ofParent(run).stream().filter(ChildRun::planOnly).forEach(child -> plans.of(child.id())
+                .ifPresent(plan -> found.put(child.cluster(), plan)));
+        return found.isEmpty() ? Map.of(cluster, plans.of(run).orElseThrow()) : found;
     }
 
     @Override

@@ -58,6 +58,7 @@ final class ReadinessAnswers implements ReadOnlyRunOver {
         Answer answer = run.answer();
         if (run.kind() == ReadOnlyRun.Kind.PLAN_ONLY
                 && run.routine()
+                && !run.lease().person().equals(Starter.QUIESCE)
                 && answer != null
                 && children.of(run.id()).isEmpty()
                 && !isInMaintenance(run.lease().cluster())) {

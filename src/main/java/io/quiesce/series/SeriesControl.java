@@ -1,5 +1,6 @@
 package io.quiesce.series;
 
+import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.Naming;
 import io.quiesce.transcript.Transcript;
@@ -84,6 +85,14 @@ public final class SeriesControl {
     /** Applies the answer <i>retry</i> to a failed turn. Does nothing if the run has none. */
     public void retryFailed(String runId) {
         failed(runId).ifPresent(turn -> store.requeue(runId, turn));
+    }
+
+    /** Gives a turn whose child has just ended a new one, without a question. */
+    public void repeat(ChildRun child) {
+        store.of(child.parentId()).stream()
+                .flatMap(series -> series.turns(TurnState.FAILED).stream())
+                .filter(turn -> turn.childKey().equals(child.turn()))
+                .forEach(turn -> store.requeue(child.parentId(), turn));
     }
 
     /** Applies the answer <i>skip</i> to a failed turn. Does nothing if the run has none. */

@@ -139,6 +139,11 @@ public final class SeriesStore implements NeededRuns {
                 turn);
     }
 
+    /** Ends a turn that has begun and needs no child run, because its cluster is off. */
+    public void finish(String runId, String turn) {
+        update("update series_turn set state = 'DONE' where root_id = ? and name = ?", runId, turn);
+    }
+
     /** Records why a run of the turn could not be started. */
     public void refused(String runId, String turn, String why) {
         update("update series_turn set refusal = ? where root_id = ? and name = ?", Finding.abridged(why), runId, turn);
@@ -153,7 +158,7 @@ public final class SeriesStore implements NeededRuns {
     }
 
     /** Returns false if the turn has moved on since it was read. */
-    boolean skip(String runId, TurnProgress turn, String person) {
+    public boolean skip(String runId, TurnProgress turn, String person) {
         return update(
                 """
                 update series_turn set state = 'SKIPPED', skipped_by = ?, skipped_at = ?

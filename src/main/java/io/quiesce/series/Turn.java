@@ -1,6 +1,7 @@
 package io.quiesce.series;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,9 @@ public record Turn(String name, List<String> nodes, String remark, @Nullable Tie
      *
      * @param number counted from 1, as the inventory lists the tiers
      * @param runbook the id of the runbook for this cluster
+     * @param plannedLate whether the cluster is planned only at its turn, and not as a part of the site's plan
      */
-    public record Tier(int number, String runbook) {}
+    public record Tier(int number, String runbook, boolean plannedLate) {}
 
     public Turn {
         nodes = List.copyOf(nodes);
@@ -32,7 +34,17 @@ public record Turn(String name, List<String> nodes, String remark, @Nullable Tie
     }
 
     public static Turn ofCluster(String cluster, int tier, String runbook) {
-        return new Turn(cluster, List.of(cluster), "", new Tier(tier, runbook));
+        return new Turn(cluster, List.of(cluster), "", new Tier(tier, runbook, false));
+    }
+
+    /** Returns a copy of a cluster's turn that is planned only when it begins. */
+    public Turn plannedLate() {
+        Tier own = Objects.requireNonNull(tier);
+        return new Turn(name, nodes, remark, new Tier(own.number(), own.runbook(), true));
+    }
+
+    public boolean hasOwnPlan() {
+        return tier == null || !tier.plannedLate();
     }
 
     /** @param ofSeries the runbook of the turns that are nodes */

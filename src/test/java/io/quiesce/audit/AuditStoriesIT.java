@@ -7,6 +7,7 @@ import io.quiesce.basics.Starter;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
 import io.quiesce.powerfailure.ApprovalRequests;
+import io.quiesce.powerfailure.IfNotReady;
 import io.quiesce.scenario.Desk;
 import io.quiesce.story.EditedRunbook;
 import io.quiesce.story.Fault;
@@ -273,7 +274,13 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
 
     @Test
     void anApprovalInAdvanceIsRecordedAtEachStage(@Autowired ApprovalRequests requests, @Autowired Clock clock) {
-        requests.ask(List.of(hosts.name()), false, "storms", clock.instant().plus(Duration.ofDays(2)), "operator");
+        requests.ask(
+                List.of(hosts.name()),
+                false,
+                IfNotReady.ASK,
+                "storms",
+                clock.instant().plus(Duration.ofDays(2)),
+                "operator");
         long no = Long.parseLong(events(AuditKind.APPROVAL_IN_ADVANCE).get(0).detail("approval"));
         requests.approve(no, "approver");
         requests.withdraw(no, "admin");

@@ -18,11 +18,13 @@ class ApprovalTest {
     private static final List<String> APPROVERS = List.of("approver");
 
     private static Approval asked(boolean backend) {
-        return new Approval(1, List.of("c1"), backend, "why", LATER, "olga", NOW, null, null, null, null);
+        return new Approval(
+                1, List.of("c1"), backend, IfNotReady.ASK, "why", LATER, "olga", NOW, null, null, null, null);
     }
 
     private static Approval approved(String withdrawnBy) {
-        return new Approval(1, List.of("c1"), false, "why", LATER, "olga", NOW, "alan", NOW, withdrawnBy, null);
+        return new Approval(
+                1, List.of("c1"), false, IfNotReady.ASK, "why", LATER, "olga", NOW, "alan", NOW, withdrawnBy, null);
     }
 
     @Test

@@ -43,6 +43,7 @@ class UpsScriptTest {
     /** The answers to the first requests. All later ones succeed. */
     private final List<Callable<Integer>> answers = new CopyOnWriteArrayList<>();
 
+    private final List<String> bodies = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private HttpServer server;
 
@@ -151,6 +152,16 @@ class UpsScriptTest {
     }
 
     @Test
+    void repeatsUntilThePlanOfAShutdownIsApproved() throws Exception {
+        bodies.addAll(
+                List.of("[{\"state\":\"started\",\"repeat\":true}]", "[{\"state\":\"running\",\"repeat\":false}]"));
+
+        call(NAME + " fails");
+
+        assertThat(requests).containsExactly("POST east", "POST east");
+    }
+
+    @Test
     void neverRepeatsAReportThatItCouldNotWithdraw() throws Exception {
         environment.put("QUIESCE_LATEST", folder + "/missing/latest");
         answers.add(() -> 503);
@@ -187,8 +198,10 @@ class UpsScriptTest {
         requests.add(exchange.getRequestMethod() + " "
                 + exchange.getRequestURI().getQuery().replace("cluster=", ""));
         try (exchange) {
+            byte[] body = (bodies.isEmpty() ? "[]" : bodies.remove(0)).getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(
-                    answers.isEmpty() ? 200 : answers.remove(0).call(), -1);
+                    answers.isEmpty() ? 200 : answers.remove(0).call(), body.length);
+            exchange.getResponseBody().write(body);
         } catch (Exception e) {
             throw new IOException(e);
         }

@@ -62,6 +62,7 @@ public abstract class ScenarioIT {
             jdbc.sql("delete from lease where state = 'unknown'").update();
             return leases() == 0;
         });
+        jdbc.sql("delete from power_failure").update();
         hosts.reset();
     }
 

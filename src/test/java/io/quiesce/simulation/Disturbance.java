@@ -53,6 +53,10 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
             onChange("engine-dies", Aim.CHANGE, Mishap.ENGINE_DIES),
             new Disturbance("inventory-changes", Aim.RUN, Trial::renameInInventory),
             new Disturbance("hold", Aim.RUN, Trial::hold),
+            power("power-fails", Aim.NODE, Blackout.Kind.LASTS),
+            power("power-flickers", Aim.RUN, Blackout.Kind.FLICKERS),
+            power("power-fails-twice", Aim.RUN, Blackout.Kind.TWICE),
+            power("power-fails-unapproved", Aim.RUN, Blackout.Kind.UNAPPROVED),
             ABORT,
             ABORT_OF_SERIES);
 
@@ -70,5 +74,9 @@ record Disturbance(String name, Aim aim, BiConsumer<Trial, String> action) {
 
     private static Disturbance onChange(String name, Aim aim, Mishap mishap) {
         return new Disturbance(name, aim, (trial, node) -> trial.wire.arm(mishap));
+    }
+
+    private static Disturbance power(String name, Aim aim, Blackout.Kind kind) {
+        return new Disturbance(name, aim, (trial, node) -> trial.blackout.strike(kind));
     }
 }

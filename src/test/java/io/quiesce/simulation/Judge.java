@@ -47,6 +47,7 @@ final class Judge {
     record Ending(String run, String end, List<String> nodes, List<String> busy) {}
 
     private final World world;
+    private final Blackout blackout;
     private final Consumer<Violation> verdicts;
     private final Set<Hazard> seenSinceLastPlan = new HashSet<>();
     private final Map<String, Set<Hazard>> accepted = new HashMap<>();
@@ -60,21 +61,30 @@ final class Judge {
     private Hazards atBegin = new Hazards(Map.of(), Map.of());
 
     /** @param parents gives the series of a run, or the run itself */
-    Judge(World world, Function<String, String> parents, Consumer<Violation> verdicts) {
+    Judge(World world, Blackout blackout, Function<String, String> parents, Consumer<Violation> verdicts) {
         this.world = world;
+        this.blackout = blackout;
         this.parents = parents;
         this.verdicts = verdicts;
     }
 
     void begins(StepRound round) {
         step = round;
-        atBegin = new Hazards(each(world.model::needs), each(this::losses));
+        atBegin = new Hazards(each(this::needs), each(this::losses));
         Stream.of(atBegin.needs(), atBegin.losses())
                 .forEach(hazards -> hazards.values().forEach(seenSinceLastPlan::addAll));
     }
 
     private Map<String, List<Hazard>> each(Function<String, List<Hazard>> hazards) {
         return world.model.nodes().stream().collect(Collectors.toMap(node -> node, hazards));
+    }
+
+    private List<Hazard> needs(String node) {
+        List<Hazard> needs = new ArrayList<>(world.model.needs(node));
+        if (blackout.isOn()) {
+            needs.add(new Hazard("the power is out", node, Excuse.NONE));
+        }
+        return needs;
     }
 
     private List<Hazard> losses(String node) {
@@ -122,7 +132,8 @@ final class Judge {
         return switch (hazard.excuse()) {
             case APPROVER, TWO_PEOPLE -> isAccepted || forced.contains(run);
             case DATA_GIVEN_UP -> forced.contains(run) && proceeded.contains(run);
-            case LEFT_OUT -> isAccepted || leftOut.contains(run);
+            case LEFT_OUT ->
+                isAccepted || leftOut.contains(run) || blackout.mayLeaveOut(hazard.object()) || blackout.isLastMoment();
             case NONE -> false;
         };
     }
@@ -142,7 +153,7 @@ final class Judge {
             return new Sending(step, command.line(), new Hazards(Map.of(), Map.of()), List.of(), Set.of());
         }
         Hazards hazards = new Hazards(
-                each(one -> standing(atBegin.needs(), one, world.model.needs(one))),
+                each(one -> standing(atBegin.needs(), one, needs(one))),
                 each(one -> standing(atBegin.losses(), one, losses(one))));
         Set<String> drained = world.ours().keySet().stream()
                 .filter(world.model::isDrain)
@@ -183,7 +194,10 @@ final class Judge {
                 .filter(job -> (goesDown && !verb.equals("force-off")) || job.equals("a patch"))
                 .forEach(job ->
                         report("%s while %s still runs".formatted(goesDown ? verb : "a change", job), "%s", change));
-        requireOnce(sent, node, change, verb);
+        // a poll makes the snapshot again if it ends only after its step has given up and deleted the first
+        if (!verb.equals("snapshot") || sent.step() == step) {
+            requireOnce(sent, node, change, verb);
+        }
     }
 
     private void requireSpared(Sending sent, String node, String verb) {
@@ -238,6 +252,7 @@ final class Judge {
             ending.nodes().stream()
                     .filter(node ->
                             !world.isOff(node) && !world.model.staysOn(node) && !world.wasSwitchedOnByOthers(node))
+                    .filter(node -> !blackout.mayLeaveOut(node))
                     .forEach(node -> report("off with a node on", "%s, but %s has power", ending.end(), node));
         }
         ending.nodes().stream()

@@ -59,6 +59,7 @@ final class Person {
     private final List<String> pressed = new ArrayList<>();
 
     private boolean isStuck;
+    private volatile boolean hasAborted;
 
     Person(Stage stage, Trial trial) {
         this.stage = stage;
@@ -71,7 +72,14 @@ final class Person {
             throw new IllegalStateException("the exercise %s cannot be started".formatted(exercise.name()));
         }
         for (int stop = 0; stop < MAX_STOPS && !isStuck; stop++) {
-            stage.time.runUntil(() -> !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty());
+            stage.time.runUntil(() -> {
+                trial.blackout.poll();
+                return trial.blackout.isOn() || !tasks().isEmpty() || runs().isEmpty() || !broken().isEmpty();
+            });
+            if (trial.blackout.isOn()) {
+                stayAway();
+                continue;
+            }
             trial.wire.catchUp();
             trial.judgeLastWords();
             if (!broken().isEmpty()) {
@@ -87,6 +95,14 @@ final class Person {
         if (!isStuck) {
             stuck("the advice leads in a circle");
         }
+    }
+
+    /** Afterwards the person looks first at the run that the power failure has started. */
+    private void stayAway() {
+        trial.blackout.rideOut(hasAborted);
+        stage.column("select root_id from power_failure_run order by failed_at, replaced_runs").stream()
+                .reduce((earlier, later) -> later)
+                .ifPresent(started::push);
     }
 
     private List<String> tasks() {
@@ -130,6 +146,9 @@ final class Person {
         Optional<String> move = move(element + failure(run, element), offered);
         trial.tell("asked %s%s %s".formatted(element, failure(run, element), choices));
         if (move.isEmpty()) {
+            if (element.equals("Task_DecideLongDrain")) {
+                trial.world.stopWhatWasStartedAgain(run);
+            }
             repair();
             int times = repairedAt.merge(run + element, 1, Integer::sum);
             if (times > 1) {
@@ -142,10 +161,11 @@ final class Person {
                 boolean givesUp = times > MAX_FUTILE_RETRIES
                         && (trial.judge.isLeftOut(run) || failure(run, element).endsWith("vxvm.no-successor"))
                         && choices(question).contains("abandon");
-                answer(
-                        question,
-                        element,
-                        givesUp ? "abandon" : choices(question).get(0));
+                // nobody presses a power button here, but the BMC works again
+                String advised = element.equals("Task_SwitchOnByHand")
+                        ? "retry"
+                        : choices(question).get(0);
+                answer(question, element, givesUp ? "abandon" : advised);
             }
         } else if (move.get().equals(LATER)) {
             stage.time.pass(HOURS);
@@ -245,6 +265,7 @@ final class Person {
 
     private void abort(String run) {
         Desk.Answer answer = operator.post("/runs/%s/abort".formatted(run), Map.of("reason", "called off"));
+        hasAborted |= answer.ok();
         trial.tell(answer.ok() ? "the person aborts" : "the abort is refused: " + answer.message());
     }
 

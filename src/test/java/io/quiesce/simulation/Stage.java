@@ -13,6 +13,7 @@ import io.quiesce.status.StateAfterRuns;
 import io.quiesce.status.StatusRuns;
 import io.quiesce.story.StoryWire;
 import io.quiesce.story.Timeline;
+import io.quiesce.story.Ups;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -45,6 +46,7 @@ final class Stage {
     final JdbcClient jdbc;
     final MovableClock clock;
     final Timeline time;
+    final Ups ups;
 
     private final ApplicationContext beans;
     private final InventoryFile inventory;
@@ -57,6 +59,7 @@ final class Stage {
         this.jdbc = beans.getBean(JdbcClient.class);
         this.clock = beans.getBean(MovableClock.class);
         this.time = new Timeline(beans);
+        this.ups = new Ups(beans, port);
         this.tables = column("select lower(table_name) from information_schema.tables where table_schema = 'PUBLIC'");
         beans.getBean(ScheduledAnnotationBeanPostProcessor.class).destroy();
         StateAfterRuns.take(false, beans);

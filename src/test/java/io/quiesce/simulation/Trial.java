@@ -29,6 +29,7 @@ final class Trial {
     final Judge judge;
     final Wire wire;
     final Person person;
+    final Blackout blackout;
     final List<Violation> violations = new CopyOnWriteArrayList<>();
     final List<Moment> moments = new ArrayList<>();
 
@@ -51,7 +52,8 @@ final class Trial {
         this.played = played;
         this.begun = stage.clock.instant();
         this.world = new World(played.subject().newModel(stage.clock));
-        this.judge = new Judge(world, this::seriesOf, this::report);
+        this.blackout = new Blackout(stage, this);
+        this.judge = new Judge(world, blackout, this::seriesOf, this::report);
         this.wire = new Wire(world, judge, stage.clock, this::tell, this::changed);
         this.person = new Person(stage, this);
     }
@@ -93,6 +95,7 @@ final class Trial {
         } else if (isReal && context.round() > 0 && polled.add(context.workId())) {
             reach(visitOfWork.get(context.workId()) + "-waits", purpose, run, true);
         }
+        blackout.stepBegins();
         judge.begins(step);
     }
 
@@ -108,6 +111,7 @@ final class Trial {
         String node = active.computeIfAbsent(run, this::nodeOf);
         moments.add(new Moment(moment, purpose, run, node, isWait, world.model.outages()));
         String workedOn = node.isEmpty() ? world.model.nodes().get(0) : node;
+        blackout.atMoment();
         for (Case.Blow blow : played.before(moment, workedOn, world.model)) {
             if (blows++ < MAX_BLOWS) {
                 tell("DISTURBANCE before %s: %s (%s)"
@@ -121,6 +125,7 @@ final class Trial {
     private void changed(String node, String change) {
         tell("%s: %s (%s)".formatted(node, change, step.step()));
         moments.get(moments.size() - 1).changed(node, change);
+        blackout.changed(change);
     }
 
     private boolean isReal(String run) {

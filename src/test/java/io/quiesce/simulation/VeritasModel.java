@@ -165,8 +165,12 @@ final class VeritasModel implements Model {
 
     @Override
     public List<Disturbance> disturbances() {
-        Disturbance joins =
-                Disturbance.onWorld("joins", Aim.NODE, (world, node) -> ((VeritasModel) world.model).join(node));
+        // a node that is back before the first probe after its leave looks like one that is slow to leave
+        Disturbance joins = new Disturbance("joins", Aim.NODE, (trial, node) -> {
+            if (!trial.moments.get(trial.moments.size() - 1).name.matches("Task_LeaveCluster-.*-waits")) {
+                trial.world.byOthers(() -> ((VeritasModel) trial.world.model).join(node));
+            }
+        });
         return hosts instanceof ScriptedVcs
                 ? List.of(
                         joins,

@@ -77,6 +77,12 @@ final class Wire implements CommandRunner {
         this.story = story;
     }
 
+    synchronized boolean isPatching(String node) {
+        return jobs.values().stream()
+                .anyMatch(job ->
+                        job.target().node().equals(node) && job.command().id().endsWith(".patch"));
+    }
+
     synchronized void arm(Mishap mishap) {
         armed.add(mishap);
     }

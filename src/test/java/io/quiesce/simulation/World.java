@@ -114,6 +114,12 @@ final class World {
                 .toList();
     }
 
+    /** The person closes what a drain lists, which ends an outage of the run's own again. */
+    void stopWhatWasStartedAgain(String run) {
+        List.copyOf(startedAgain.keySet()).forEach(outage -> crash(outage.node()));
+        ascribeTo(run);
+    }
+
     void patched(String node) {
         foreign.stream().filter(outage -> outage.node().equals(node)).forEach(foreignAtPatch::add);
     }

@@ -62,6 +62,8 @@ public abstract class Story<C extends ScriptedCluster> {
             "cluster_state",
             "series",
             "run_time",
+            "power_failure",
+            "yielding_run",
             "unread_command");
 
     private final Function<Clock, C> newHosts;

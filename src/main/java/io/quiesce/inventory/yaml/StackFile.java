@@ -15,8 +15,9 @@ import org.yaml.snakeyaml.nodes.Node;
  *
  * @param packages patterns for the names of the stack's own packages
  * @param groups the role for each Ansible group that is customary for the stack
+ * @param dataChecks the file names of the checks whose warnings are about clients, guests or unflushed data
  */
-public record StackFile(List<String> packages, Map<String, String> groups) {
+public record StackFile(List<String> packages, Map<String, String> groups, List<String> dataChecks) {
 
     private static final Pattern PACKAGE = Pattern.compile("[\\w*?][\\w*?.+-]{0,99}");
     private static final String EXPECTED_PACKAGE = "the name of a package, which may contain * and ?";
@@ -27,8 +28,8 @@ public record StackFile(List<String> packages, Map<String, String> groups) {
         Optional<Node> tree = text.lines().allMatch(line -> line.matches("\\s*(#.*)?"))
                 ? Optional.empty()
                 : InventoryFile.tree(text, faults);
-        StackFile file =
-                tree.map(node -> of(new Branch(Branch.ROOT, node, faults))).orElse(new StackFile(List.of(), Map.of()));
+        StackFile file = tree.map(node -> of(new Branch(Branch.ROOT, node, faults)))
+                .orElse(new StackFile(List.of(), Map.of(), List.of()));
         if (!faults.isEmpty()) {
             throw new IllegalArgumentException(
                     faults.stream().limit(10).map(FaultInInventory::toString).collect(Collectors.joining(". ")));
@@ -37,7 +38,7 @@ public record StackFile(List<String> packages, Map<String, String> groups) {
     }
 
     private static StackFile of(Branch root) {
-        Fields fields = root.fields("title", "packages", "groups");
+        Fields fields = root.fields("title", "packages", "groups", "data-checks");
         fields.get("title").ifPresent(title -> title.text("the name of the stack"));
         Map<String, String> roles = new LinkedHashMap<>();
         fields.get("groups").ifPresent(groups -> groups.entries("a map of Ansible groups to roles")
@@ -46,6 +47,13 @@ public record StackFile(List<String> packages, Map<String, String> groups) {
                 .flatMap(list -> list.items("a list of packages").stream())
                 .flatMap(item -> item.text(EXPECTED_PACKAGE, PACKAGE.asMatchPredicate()).stream())
                 .toList();
-        return new StackFile(packages, Collections.unmodifiableMap(roles));
+        List<String> dataChecks = fields.get("data-checks").stream()
+                .flatMap(list -> list.items("a list of scripts").stream())
+                .flatMap(
+                        item -> item
+                                .text("the file name of a script, without its folder", name -> name.matches("[\\w.-]+"))
+                                .stream())
+                .toList();
+        return new StackFile(packages, Collections.unmodifiableMap(roles), dataChecks);
     }
 }

@@ -9,6 +9,8 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.openvstorage.shutdown.ServerCode;
+import io.quiesce.openvstorage.shutdown.ShutdownCode;
+import io.quiesce.openvstorage.shutdown.VPoolCode;
 import io.quiesce.openvstorage.steps.flush.LeftOnVolumes;
 import io.quiesce.openvstorage.steps.health.CheckEnvironment;
 import io.quiesce.openvstorage.steps.shutdown.LiveObstacles;
@@ -21,6 +23,7 @@ import io.quiesce.openvstorage.steps.state.SurveyedRestart;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingCode;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackRemains;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
@@ -152,5 +156,19 @@ public final class OpenVStorageSupport implements StackSupport {
     @Override
     public List<String> packages() {
         return List.of("openvstorage*", "volumedriver-*", "alba", "alba-ee", "arakoon", "iscsi-manager");
+    }
+
+    @Override
+    public List<FindingCode> dataWarnings() {
+        return Stream.<FindingCode>concat(
+                        Stream.of(VPoolCode.values()),
+                        Stream.of(
+                                ShutdownCode.OFF_ALREADY,
+                                ShutdownCode.VM_CANNOT_BE_ASKED,
+                                ShutdownCode.VM_SAVED_TO_DISK,
+                                ShutdownCode.VMS_LEFT_OUT,
+                                ShutdownCode.VOLUMES_LEFT_OUT,
+                                ShutdownCode.VPOOL_NOT_IN_INVENTORY))
+                .toList();
     }
 }

@@ -85,6 +85,13 @@ public final class RunbookVersions {
                 : Optional.empty();
     }
 
+    /** Returns the version that {@link #start} takes; empty if the runbook is not deployed. */
+    public Optional<DrawnRunbook> forStart(String cluster, String runbook) {
+        return releasedFor(cluster, runbook)
+                .or(() -> newestFirst(runbook).stream().findFirst().map(ProcessDefinition::getId))
+                .map(this::drawn);
+    }
+
     /** Such a run reports a state or makes a plan. An edit that has dropped the approval is refused even if released. */
     private boolean isAllowed(String runbook, String definitionId) {
         return switch (standing(definitionId)) {

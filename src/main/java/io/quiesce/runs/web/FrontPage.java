@@ -3,6 +3,7 @@ package io.quiesce.runs.web;
 import io.quiesce.approval.Holds;
 import io.quiesce.notifications.channels.MissingAddresses;
 import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.Outlooks;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.runbooks.deploy.NotDeployed;
 import io.quiesce.runbooks.release.EditedRunbooks;
@@ -28,6 +29,7 @@ final class FrontPage {
     private final EditedRunbooks edited;
     private final ClusterPrivileges privileges;
     private final Holds holds;
+    private final Outlooks outlooks;
 
     FrontPage(
             Overview overview,
@@ -38,7 +40,8 @@ final class FrontPage {
             PowerFailures failures,
             EditedRunbooks edited,
             ClusterPrivileges privileges,
-            Holds holds) {
+            Holds holds,
+            Outlooks outlooks) {
         this.overview = overview;
         this.notDeployed = notDeployed;
         this.refused = refused;
@@ -48,6 +51,7 @@ final class FrontPage {
         this.edited = edited;
         this.privileges = privileges;
         this.holds = holds;
+        this.outlooks = outlooks;
     }
 
     /**
@@ -67,6 +71,7 @@ final class FrontPage {
             model.addAttribute("toSetUp", addresses.sentences());
             model.addAttribute("canFail", !failures.clusters().isEmpty());
             model.addAttribute("failures", failures);
+            model.addAttribute("outlooks", outlooks);
             model.addAttribute("inAdvance", approvals.open());
         }
         return "home";

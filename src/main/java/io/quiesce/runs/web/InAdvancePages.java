@@ -1,9 +1,11 @@
 package io.quiesce.runs.web;
 
 import io.quiesce.basics.SamePerson;
+import io.quiesce.plan.Finding;
 import io.quiesce.powerfailure.Approval;
 import io.quiesce.powerfailure.ApprovalRequests;
 import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.IfNotReady;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.LastDay;
@@ -81,6 +83,7 @@ final class InAdvancePages {
     String ask(
             @RequestParam(name = "cluster", defaultValue = "") List<String> clusters,
             @RequestParam(defaultValue = "false") boolean backend,
+            @RequestParam(defaultValue = "ask") String ifNotReady,
             @RequestParam(defaultValue = "") String reason,
             @RequestParam(defaultValue = "") String until,
             Visitor visitor) {
@@ -97,7 +100,10 @@ final class InAdvancePages {
             throw RunRefused.wrong(
                     "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.MAX_REASON));
         }
-        requests.ask(clusters.stream().distinct().toList(), backend, why, endOfDay(until), visitor.person());
+        IfNotReady choice = IfNotReady.of(ifNotReady)
+                .orElseThrow(() -> RunRefused.wrong(
+                        "ifNotReady is '%s', expected ask or go-on.".formatted(Finding.abridged(ifNotReady))));
+        requests.ask(clusters.stream().distinct().toList(), backend, choice, why, endOfDay(until), visitor.person());
         return "redirect:/in-advance";
     }
 

@@ -3,6 +3,8 @@ package io.quiesce.runs.web;
 import io.quiesce.powerfailure.Approval;
 import io.quiesce.powerfailure.Approval.ApprovalState;
 import io.quiesce.powerfailure.Approvals;
+import io.quiesce.powerfailure.Outlook;
+import io.quiesce.powerfailure.Outlooks;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.powerfailure.PowerReportOutcome;
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.camunda.bpm.engine.IdentityService;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -39,6 +42,7 @@ final class PowerFailureApi {
     private final IdentityService identity;
     private final Clock clock;
     private final ClusterPrivileges privileges;
+    private final Outlooks outlooks;
 
     PowerFailureApi(
             PowerFailures failures,
@@ -46,17 +50,23 @@ final class PowerFailureApi {
             LastRuns lastRuns,
             IdentityService identity,
             Clock clock,
-            ClusterPrivileges privileges) {
+            ClusterPrivileges privileges,
+            Outlooks outlooks) {
         this.failures = failures;
         this.approvals = approvals;
         this.lastRuns = lastRuns;
         this.identity = identity;
         this.clock = clock;
         this.privileges = privileges;
+        this.outlooks = outlooks;
     }
 
-    /** Says whether a cluster's shutdown is approved, should its power fail now. */
-    record Ready(String cluster, boolean approved, String text) {}
+    /**
+     * Says whether a cluster's shutdown is approved, should its power fail now.
+     *
+     * @param outlook null unless it is approved and has been checked
+     */
+    record Ready(String cluster, boolean approved, String text, @Nullable Outlook outlook) {}
 
     /** Lets a person who sets up a daemon test its access. Changes nothing. */
     @GetMapping("/power-failure")
@@ -69,19 +79,23 @@ final class PowerFailureApi {
 
     private Ready ready(String cluster, List<String> known) {
         if (!known.contains(cluster)) {
-            return new Ready(cluster, false, RunSentences.cannotShutDown(known));
+            return new Ready(cluster, false, RunSentences.cannotShutDown(known), null);
         }
         String obstacle = RunSentences.NOT_APPROVED;
         for (Approval approval : approvals.open()) {
             if (approval.clusters().contains(cluster) && approval.state(Instant.now(clock)) == ApprovalState.APPROVED) {
                 Optional<String> lack = failures.lacks(approval);
                 if (lack.isEmpty()) {
-                    return new Ready(cluster, true, "Its shutdown is approved until %s.".formatted(approval.until()));
+                    return new Ready(
+                            cluster,
+                            true,
+                            "Its shutdown is approved until %s.".formatted(approval.until()),
+                            outlooks.of(cluster).orElse(null));
                 }
                 obstacle = lack.get();
             }
         }
-        return new Ready(cluster, false, obstacle);
+        return new Ready(cluster, false, obstacle, null);
     }
 
     /** @param clusters the clusters that are losing power; an empty list never means all */

@@ -1,6 +1,7 @@
 package io.quiesce.steps.command;
 
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.Battery;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.ScriptFiles;
 import io.quiesce.steps.support.LeaveOut;
@@ -18,11 +19,13 @@ public final class DeployedScripts {
     private final DeployedDiagram diagrams;
     private final RunValues values;
     private final SkippedHosts skipped;
+    private final Battery battery;
 
-    DeployedScripts(DeployedDiagram diagrams, RunValues values, SkippedHosts skipped) {
+    DeployedScripts(DeployedDiagram diagrams, RunValues values, SkippedHosts skipped, Battery battery) {
         this.diagrams = diagrams;
         this.values = values;
         this.skipped = skipped;
+        this.battery = battery;
     }
 
     public RunScripts of(StepContext context) {
@@ -37,6 +40,10 @@ public final class DeployedScripts {
     private Map<String, String> environment(StepContext context) {
         Set<String> names = new HashSet<>(skipped.of(context.runId()));
         names.addAll(LeaveOut.of(context.lease()).names());
-        return ScriptEnvironment.of(context.cluster(), context.runId(), names);
+        Map<String, String> variables = ScriptEnvironment.of(context.cluster(), context.runId(), names);
+        if (battery.goesOn(context.runId())) {
+            variables.put(ScriptEnvironment.GO_ON, "yes");
+        }
+        return variables;
     }
 }

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 final class ScriptEnvironment {
 
     static final String NODE = "QUIESCE_NODE";
+    static final String GO_ON = "QUIESCE_GO_ON";
 
     private ScriptEnvironment() {}
 

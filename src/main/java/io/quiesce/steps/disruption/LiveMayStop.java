@@ -7,6 +7,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.FailureReason;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.lease.Battery;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
@@ -19,10 +20,12 @@ import io.quiesce.steps.support.MayStop;
 import io.quiesce.steps.support.Pauses;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.StackSupport;
+import io.quiesce.steps.support.StepFailureReason;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
 /** Puts the question to the cluster's stack, and polls a "no" for a while before a person is asked. */
@@ -33,6 +36,8 @@ final class LiveMayStop implements MayStop {
     private static final Duration MIN_PAUSE = Duration.ofSeconds(3);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
     private static final int MAX_NAMED = 5;
+    private static final String RETRY_OVERRULES =
+            "Retry only once the power is back: a retry goes on even if nobody has reported that.";
 
     private final List<StackSupport> stacks;
     private final SpareChecks checks;
@@ -40,6 +45,7 @@ final class LiveMayStop implements MayStop {
     private final Plans plans;
     private final DeployedDiagram diagrams;
     private final OpenChangeProbe openChanges;
+    private final Battery battery;
 
     LiveMayStop(
             List<StackSupport> stacks,
@@ -47,13 +53,15 @@ final class LiveMayStop implements MayStop {
             RefusedNodes refused,
             Plans plans,
             DeployedDiagram diagrams,
-            OpenChangeProbe openChanges) {
+            OpenChangeProbe openChanges,
+            Battery battery) {
         this.stacks = stacks;
         this.checks = checks;
         this.refused = refused;
         this.plans = plans;
         this.diagrams = diagrams;
         this.openChanges = openChanges;
+        this.battery = battery;
     }
 
     @Override
@@ -62,9 +70,16 @@ final class LiveMayStop implements MayStop {
         if (nodes.isEmpty()) {
             return Optional.empty();
         }
+        if (battery.mustYield(context.runId())) {
+            return Optional.of(
+                    refusalOnBattery(context, step, nodes, "This run ends, so that the shutdown can begin."));
+        }
         if (going.stream().anyMatch(target -> isKeptInService(context, target))) {
             return Optional.of(refusal(
                     context, CANNOT_SPARE, step, nodes, "This was skipped at an earlier step. Skip it here too."));
+        }
+        if (isHeldByBattery(context, nodes)) {
+            return Optional.of(pollOr(context, () -> refusalOnBattery(context, step, nodes, RETRY_OVERRULES)));
         }
         List<Finding> obstacles = obstacles(context, going, nodes);
         if (obstacles.isEmpty()) {
@@ -73,11 +88,29 @@ final class LiveMayStop implements MayStop {
         FailureReason reason = javaStack(RunScope.of(context))
                 .map(stack -> stack.reasonFor(obstacles))
                 .orElse(CANNOT_SPARE);
-        // each pause is half as long as the wait so far, since a stack may ask all its nodes
         return Optional.of(
-                context.waited().compareTo(PATIENCE) < 0
-                        ? Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE))
-                        : refusal(context, reason, step, nodes, Finding.sentences(obstacles, MAX_NAMED)));
+                pollOr(context, () -> refusal(context, reason, step, nodes, Finding.sentences(obstacles, MAX_NAMED))));
+    }
+
+    /** Each pause is half as long as the wait so far, since a stack may ask all its nodes. */
+    private static Outcome pollOr(StepContext context, Supplier<Outcome> refusal) {
+        return context.waited().compareTo(PATIENCE) < 0
+                ? Outcome.again(Pauses.after(context.waited().multipliedBy(5), MIN_PAUSE, MAX_PAUSE))
+                : refusal.get();
+    }
+
+    private boolean isHeldByBattery(StepContext context, List<String> nodes) {
+        RunScope scope = RunScope.of(context);
+        return battery.since(scope.cluster().name())
+                .filter(failure -> !refused.isBatteryOverruled(context.runId(), failure))
+                .map(failure -> diagrams.of(context.runId()).acts())
+                .filter(acts -> DrawnDisruption.reboots(acts) || !DrawnDisruption.isWholeShutdown(acts, scope, nodes))
+                .isPresent();
+    }
+
+    private Outcome refusalOnBattery(StepContext context, String step, List<String> nodes, String advice) {
+        refused.keepForBattery(context, nodes);
+        return refusal(context, StepFailureReason.ON_BATTERY, step, nodes, "It runs on battery. " + advice);
     }
 
     @Override

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
-/** Remembers which nodes a run was refused, so that a person's skip keeps them in service to its end. Thread-safe. */
+/** Remembers which nodes a run was refused, so that the answer to the refusal counts to its end. Thread-safe. */
 @Component
-final class RefusedNodes {
+public final class RefusedNodes {
 
     private static final String KEY = "may-stop/";
+    private static final String FOR_BATTERY = "on-battery";
 
     private final RunValues values;
     private final Decisions decisions;
@@ -27,18 +28,45 @@ final class RefusedNodes {
     }
 
     void keep(StepContext context, List<String> going) {
+        going.forEach(node -> keep(context, KEY + node, going));
+    }
+
+    /** Notes that the reason was a power failure. */
+    void keepForBattery(StepContext context, List<String> going) {
+        keep(context, FOR_BATTERY, going);
+    }
+
+    private void keep(StepContext context, String key, List<String> going) {
         Instant now = context.now().truncatedTo(ChronoUnit.MILLIS);
-        FailedTry refusal = new FailedTry(now, going, CommandProgress.from(now));
-        going.forEach(node -> values.keepFailedTry(context.runId(), KEY + node, Optional.of(refusal)));
+        values.keepFailedTry(context.runId(), key, Optional.of(new FailedTry(now, going, CommandProgress.from(now))));
     }
 
     /** Whether the answer to the node's latest refusal was to skip it. */
     boolean wasSkipped(String runId, String node) {
         return values.failedTry(runId, KEY + node)
-                .flatMap(refusal -> decisions.of(runId).stream()
-                        .filter(refusal::isAnsweredBy)
-                        .findFirst())
-                .filter(decision -> decision.is(Decision.SKIP))
+                .filter(refusal -> isAnswered(runId, refusal, Decision.SKIP))
                 .isPresent();
+    }
+
+    /** Whether a person has retried a step that was refused for the power failure of this time. */
+    boolean isBatteryOverruled(String runId, Instant failure) {
+        return values.failedTry(runId, FOR_BATTERY)
+                .filter(refusal -> !refusal.at().isBefore(failure) && isAnswered(runId, refusal, Decision.RETRY))
+                .isPresent();
+    }
+
+    /** Whether a step was refused for a power failure, and nobody has answered that yet. */
+    public boolean asksAboutBattery(String runId) {
+        return values.failedTry(runId, FOR_BATTERY)
+                .filter(refusal -> answerTo(runId, refusal).isEmpty())
+                .isPresent();
+    }
+
+    private boolean isAnswered(String runId, FailedTry refusal, String choice) {
+        return answerTo(runId, refusal).filter(decision -> decision.is(choice)).isPresent();
+    }
+
+    private Optional<Decision> answerTo(String runId, FailedTry refusal) {
+        return decisions.of(runId).stream().filter(refusal::isAnsweredBy).findFirst();
     }
 }

@@ -54,6 +54,7 @@ public final class HostCheck {
     private final NeededSecrets secrets;
     private final OpenChangeProbe openChanges;
     private final MayStop mayStop;
+    private final BatteryPlans battery;
 
     HostCheck(
             ChosenNodes nodes,
@@ -69,7 +70,8 @@ public final class HostCheck {
             PlannedReboots reboots,
             NeededSecrets secrets,
             OpenChangeProbe openChanges,
-            MayStop mayStop) {
+            MayStop mayStop,
+            BatteryPlans battery) {
         this.openChanges = openChanges;
         this.nodes = nodes;
         this.diagrams = diagrams;
@@ -84,6 +86,7 @@ public final class HostCheck {
         this.reboots = reboots;
         this.secrets = secrets;
         this.mayStop = mayStop;
+        this.battery = battery;
     }
 
     /**
@@ -150,6 +153,7 @@ public final class HostCheck {
         findings.addAll(beforeOff(scope, going, rebooting, up.values(), runner));
         findings.addAll(reboots.findings(context, scope, acts, answering));
         findings.addAll(leftOut(scope, runner));
+        findings.addAll(battery.ofLastShutdown(scope.lease()));
         going.addAll(rebooting);
         findings.addAll(openChanges.findings(context, answering, going));
         findings.addAll(mayStop.preflight(context, findings));

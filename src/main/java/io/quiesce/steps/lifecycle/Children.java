@@ -72,10 +72,18 @@ public final class Children {
                             "%s is no plan-only child of the run %s".formatted(planned.runId(), context.runId())))
                     .lease()
                     .runbook();
-            String variables = children.variables(planned.runId());
-            children.announce(context.runId(), turn, variables, planned);
-            starts.start(runbook, valuesOf(variables), context.lease().person());
+            start(context, turn, runbook, children.variables(planned.runId()), planned);
         });
+    }
+
+    /** Starts a runbook under the parent's lock, although the parent has no plan for it. The child needs an approval. */
+    public ChildRun startUnplanned(StepContext context, String turn, String runbook, Map<String, ?> variables) {
+        return once(context, turn, () -> start(context, turn, runbook, Json.write(variables), PlannedChild.NONE));
+    }
+
+    private void start(StepContext context, String turn, String runbook, String variables, PlannedChild planned) {
+        children.announce(context.runId(), turn, variables, planned);
+        starts.start(runbook, valuesOf(variables), context.lease().person());
     }
 
     private ChildRun once(StepContext context, String turn, Runnable start) {

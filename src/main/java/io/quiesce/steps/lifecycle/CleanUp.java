@@ -68,6 +68,8 @@ final class CleanUp {
     private List<ProcessStop> stopProcesses(StepContext context) {
         String runId = context.runId();
         List<Target> targets = new ArrayList<>(nodesThatMayBeOn(runId));
+        // a site only probes the nodes of its clusters
+        targets.removeIf(target -> !target.cluster().equals(context.lease().cluster()));
         // a stop would kill the patch too, and the run has started nothing beside it
         targets.removeIf(target -> openChanges.hasOwnPatch(context, target));
         if (targets.isEmpty()) {

@@ -2,7 +2,6 @@ package io.quiesce.steps.lifecycle;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Site;
-import io.quiesce.lease.Lease;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +39,5 @@ final class SiteStart {
                 .findFirst()
                 .map(name -> "The site '%s' has no cluster '%s' that could be left out; it has %s."
                         .formatted(start.cluster(), name, String.join(", ", clusters)));
-    }
-
-    /** A cluster that is left out stays free, so that other work on it does not hold the site up. */
-    static List<String> clustersToLock(Site site, Lease lease) {
-        LeaveOut leaveOut = LeaveOut.of(lease);
-        return site.clusters().stream().filter(name -> !leaveOut.has(name)).toList();
     }
 }

@@ -29,12 +29,14 @@ final class StartRights {
     private final Holds holds;
     private final Inventory inventory;
     private final Leases leases;
+    private final SiteClusters siteClusters;
 
-    StartRights(ClusterRules rules, Holds holds, Inventory inventory, Leases leases) {
+    StartRights(ClusterRules rules, Holds holds, Inventory inventory, Leases leases, SiteClusters siteClusters) {
         this.rules = rules;
         this.holds = holds;
         this.inventory = inventory;
         this.leases = leases;
+        this.siteClusters = siteClusters;
     }
 
     /** @throws StartRefused if the run may not start */
@@ -47,7 +49,8 @@ final class StartRights {
         // a child has the right of its parent; its approval is checked anew
         if (child.isEmpty()
                 && !readOnly.equals(Optional.of(ReadOnlyRun.Kind.STATUS))
-                && !starter.name().equals(Starter.SCHEDULE)) {
+                && !starter.name().equals(Starter.SCHEDULE)
+                && !starter.name().equals(Starter.QUIESCE)) {
             Collection<String> groups = starter.name().equals(Starter.TIMER) ? List.of(TIMERS) : starter.groups();
             rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
                 throw StartRefused.forGroups(why, runbook, lease.cluster());
@@ -70,10 +73,7 @@ final class StartRights {
     }
 
     private Optional<Hold> firstHold(Lease lease) {
-        List<String> clusters = inventory
-                .site(lease.cluster())
-                .map(site -> SiteStart.clustersToLock(site, lease))
-                .orElse(List.of(lease.cluster()));
+        List<String> clusters = siteClusters.of(lease);
         return holds.all().values().stream()
                 .filter(hold -> clusters.contains(hold.cluster()))
                 .findFirst();

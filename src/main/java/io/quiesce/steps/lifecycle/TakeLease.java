@@ -142,6 +142,7 @@ final class TakeLease implements JavaDelegate {
     private final SecondPersonGuard secondPerson;
     private final StartRights rights;
     private final AuditLog audit;
+    private final SiteClusters siteClusters;
 
     TakeLease(
             StartCheck check,
@@ -157,7 +158,8 @@ final class TakeLease implements JavaDelegate {
             InventoryInForce inForce,
             SecondPersonGuard secondPerson,
             StartRights rights,
-            AuditLog audit) {
+            AuditLog audit,
+            SiteClusters siteClusters) {
         this.check = check;
         this.leases = leases;
         this.values = values;
@@ -172,6 +174,7 @@ final class TakeLease implements JavaDelegate {
         this.secondPerson = secondPerson;
         this.rights = rights;
         this.audit = audit;
+        this.siteClusters = siteClusters;
     }
 
     @Override
@@ -221,10 +224,12 @@ final class TakeLease implements JavaDelegate {
         Lease lease = new Lease(
                 cluster, runId, runbook.getKey(), person(), start.reason(), start.settings(), Instant.now(clock));
         Optional<ChildRun> child = children.claim(lease, runbook.getId());
-        rights.require(Respondent.current(execution.getProcessEngineServices()), runbook, lease, readOnly, child);
+        Respondent starter = Respondent.current(execution.getProcessEngineServices());
+        rights.require(starter, runbook, lease, readOnly, child);
         boolean routine = readOnly.filter(kind -> child.isPresent() || isRoutine(lease, kind))
                 .isPresent();
-        readOnly.ifPresentOrElse(kind -> readOnlyRuns.begin(lease, kind, routine), () -> lock(lease, runbook, child));
+        readOnly.ifPresentOrElse(
+                kind -> readOnlyRuns.begin(lease, kind, routine), () -> lock(lease, runbook, child, starter));
         if (!routine) {
             audit.record(started(lease, runbook, start)
                     .with("parent", child.map(ChildRun::parentId).orElse("")));
@@ -253,10 +258,12 @@ final class TakeLease implements JavaDelegate {
         execution.setVariable("planOnly", start.planOnly());
     }
 
-    private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child) {
+    private void lock(Lease lease, ProcessDefinition runbook, Optional<ChildRun> child, Respondent starter) {
         Optional<Site> site = inventory.site(lease.cluster());
-        List<String> clusters =
-                site.map(its -> SiteStart.clustersToLock(its, lease)).orElse(List.of(lease.cluster()));
+        // on battery a site does not wait for a busy cluster, but locks it once it is free
+        List<String> clusters = siteClusters.of(lease).stream()
+                .filter(name -> site.isEmpty() || !starter.groups().contains(Starter.IN_ADVANCE) || leases.isFree(name))
+                .toList();
         try {
             child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
             site.ifPresent(its -> leases.takeFor(lease, clusters));

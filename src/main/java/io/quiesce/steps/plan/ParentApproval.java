@@ -53,7 +53,7 @@ public final class ParentApproval implements StandingApproval {
     public Optional<Grant> covering(String runId) {
         ChildRun child = children.of(runId).orElse(null);
         PlannedChild planned = child == null ? null : child.planned();
-        if (child == null || planned == null) {
+        if (child == null || planned == null || planned.equals(PlannedChild.NONE)) {
             return Optional.empty();
         }
         Optional<String> approver = plans.of(child.parentId()).map(StoredPlan::approvedBy);

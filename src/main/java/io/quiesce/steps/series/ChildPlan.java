@@ -28,6 +28,11 @@ record ChildPlan(
         List<PlanRow> steps,
         Map<String, String> scripts) {
 
+    /** For a turn that is planned only when it begins. */
+    static ChildPlan none(Turn turn) {
+        return new ChildPlan(turn, PlannedChild.NONE, List.of(), List.of(), List.of(), Map.of());
+    }
+
     static ChildPlan of(Turn turn, StoredPlan plan) {
         StoredView view = StoredView.in(plan.body()).orElseThrow();
         return new ChildPlan(

@@ -71,7 +71,7 @@ final class PlanRuns {
             return active > 0;
         }
         List<TurnProgress> next = turns.stream()
-                .filter(turn -> turn.planRun() == null)
+                .filter(turn -> turn.planRun() == null && turn.turn().hasOwnPlan())
                 .limit(Math.max(0, AT_ONCE - active))
                 .toList();
         for (TurnProgress turn : next) {
@@ -83,8 +83,8 @@ final class PlanRuns {
         return active > 0;
     }
 
-    private boolean start(StepContext context, Series series, Turn turn) {
-        Lease lease = context.lease();
+    /** Returns the start variables of a turn's runs. */
+    Map<String, Object> variables(Lease lease, Series series, Turn turn) {
         String runbook = turn.runbook(series.runbook());
         String cluster = series.ofSite() ? turn.name() : lease.cluster();
         Map<String, Object> variables = furtherFields(lease, runbook, cluster);
@@ -94,8 +94,16 @@ final class PlanRuns {
                         : new SeriesOptions(lease.settings()).ofChild(turn.nodes()));
         variables.put("cluster", cluster);
         variables.put("reason", lease.reason());
+        return variables;
+    }
+
+    private boolean start(StepContext context, Series series, Turn turn) {
         try {
-            children.plan(context, series.planKey(turn), runbook, variables);
+            children.plan(
+                    context,
+                    series.planKey(turn),
+                    turn.runbook(series.runbook()),
+                    variables(context.lease(), series, turn));
             return true;
         } catch (RuntimeException problem) {
             Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
@@ -144,9 +152,11 @@ final class PlanRuns {
     /** Returns the plans that there are, in the order of their turns. */
     List<ChildPlan> plans(Series series) {
         return series.turns().stream()
-                .flatMap(turn -> Stream.ofNullable(turn.planRun())
-                        .flatMap(run -> plans.of(run.id()).stream())
-                        .map(plan -> ChildPlan.of(turn.turn(), plan)))
+                .flatMap(turn -> turn.turn().hasOwnPlan()
+                        ? Stream.ofNullable(turn.planRun())
+                                .flatMap(run -> plans.of(run.id()).stream())
+                                .map(plan -> ChildPlan.of(turn.turn(), plan))
+                        : Stream.of(ChildPlan.none(turn.turn())))
                 .toList();
     }
 }

@@ -19,6 +19,7 @@ import io.quiesce.series.SeriesStore;
 import io.quiesce.series.Turn;
 import io.quiesce.series.TurnProgress;
 import io.quiesce.series.TurnState;
+import io.quiesce.steps.hosts.BatteryPlans;
 import io.quiesce.steps.lifecycle.SeriesOptions;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.ComposedSurvey;
@@ -81,6 +82,7 @@ final class PlanSeries implements ComposedSurvey {
     private final ChildRuns children;
     private final ParentApproval approval;
     private final SiteTurns siteTurns;
+    private final BatteryPlans battery;
 
     PlanSeries(
             SeriesStore store,
@@ -92,7 +94,8 @@ final class PlanSeries implements ComposedSurvey {
             DiagramFindings diagramFindings,
             ChildRuns children,
             ParentApproval approval,
-            SiteTurns siteTurns) {
+            SiteTurns siteTurns,
+            BatteryPlans battery) {
         this.store = store;
         this.nodeTurns = nodeTurns;
         this.planRuns = planRuns;
@@ -103,6 +106,7 @@ final class PlanSeries implements ComposedSurvey {
         this.children = children;
         this.approval = approval;
         this.siteTurns = siteTurns;
+        this.battery = battery;
     }
 
     @Override
@@ -155,7 +159,7 @@ final class PlanSeries implements ComposedSurvey {
                     store.list(
                             lease,
                             context.workId(),
-                            order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(lease, order),
+                            order.tiers() == null ? nodeTurns.list(context, order) : siteTurns.list(context, order),
                             new SeriesOptions(lease.settings()).pace(lease.takenAt()));
                     return store.of(context.runId()).orElseThrow();
                 });
@@ -169,6 +173,9 @@ final class PlanSeries implements ComposedSurvey {
         List<Finding> ofChildren = merged.findings();
         List<Finding> findings = ownFindings(series, context.now());
         findings.addAll(ofChildren);
+        if (order.tiers() != null) {
+            findings.addAll(battery.ofLastShutdown(context.lease()));
+        }
         findings.sort(null);
         List<PlannedTurn> planned = parts.stream()
                 .map(part -> new PlannedTurn(part.turn(), part.run()))
@@ -216,6 +223,7 @@ final class PlanSeries implements ComposedSurvey {
         for (PlannedTurn turn : ((SeriesPlan) now).turns()) {
             ((SeriesPlan) agreed)
                     .of(turn.turn())
+                    .filter(before -> turn.turn().hasOwnPlan())
                     .ifPresent(before -> changes.addAll(approval.changes(
                             children.of(turn.plan().runId()).orElseThrow(),
                             before,

@@ -48,13 +48,24 @@ final class RunSeries implements Step {
     private final ChildRuns childRuns;
     private final Inventory inventory;
     private final OpenChanges changes;
+    private final SiteRound site;
+    private final PlanRuns planRuns;
 
-    RunSeries(SeriesStore store, Children children, ChildRuns childRuns, Inventory inventory, OpenChanges changes) {
+    RunSeries(
+            SeriesStore store,
+            Children children,
+            ChildRuns childRuns,
+            Inventory inventory,
+            OpenChanges changes,
+            SiteRound site,
+            PlanRuns planRuns) {
         this.store = store;
         this.children = children;
         this.childRuns = childRuns;
         this.inventory = inventory;
         this.changes = changes;
+        this.site = site;
+        this.planRuns = planRuns;
     }
 
     @Override
@@ -72,6 +83,10 @@ final class RunSeries implements Step {
         if (paused != null || series.begunAt() == null) {
             store.goOn(context.runId());
         }
+        if (series.ofSite()) {
+            site.prepare(context, series);
+            return move(context, series(context));
+        }
         return move(context, series);
     }
 
@@ -84,12 +99,7 @@ final class RunSeries implements Step {
     private Outcome move(StepContext context, Series series) {
         return switch (Move.of(series, context.now())) {
             case FOLLOW -> follow(context, series);
-            case ASK -> {
-                TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
-                List<OpenChange> open =
-                        changes.on(series.cluster(), failed.turn().nodes());
-                yield Outcome.failed(SeriesSentences.failure(name(), series, failed, open));
-            }
+            case ASK -> site.awaitsLastMoment(context, series) ? Outcome.again(POLL) : ask(series);
             case END -> end(context, series, "");
             case END_LATE -> end(context, series, "It is too late to start another node. ");
             case PAUSE -> {
@@ -104,9 +114,17 @@ final class RunSeries implements Step {
         };
     }
 
+    private Outcome ask(Series series) {
+        TurnProgress failed = series.first(TurnState.FAILED).orElseThrow();
+        List<OpenChange> open = changes.on(series.cluster(), failed.turn().nodes());
+        return Outcome.failed(SeriesSentences.failure(name(), series, failed, open));
+    }
+
     private Outcome follow(StepContext context, Series series) {
         for (TurnProgress turn : series.turns(TurnState.RUNNING)) {
-            if (turn.child() == null && !start(context, turn)) {
+            if (turn.child() == null
+                    && !site.isBusy(context, turn)
+                    && ((series.ofSite() && site.endsWithoutRun(context, turn)) || !start(context, series, turn))) {
                 return move(context, series(context));
             }
         }
@@ -114,13 +132,19 @@ final class RunSeries implements Step {
     }
 
     /** Returns false if the start is refused. */
-    private boolean start(StepContext context, TurnProgress turn) {
+    private boolean start(StepContext context, Series series, TurnProgress turn) {
         PlannedChild planned = context.approvedPlan(SeriesPlan.class)
                 .of(turn.turn())
                 .orElseThrow(() -> ApprovedPlan.refusal(
                         StepFailureReason.NOT_IN_PLAN, "The approved plan does not have %s.".formatted(turn.name())));
         try {
-            ChildRun child = children.start(context, turn.childKey(), planned);
+            ChildRun child = turn.turn().hasOwnPlan()
+                    ? children.start(context, turn.childKey(), planned)
+                    : children.startUnplanned(
+                            context,
+                            turn.childKey(),
+                            turn.turn().runbook(series.runbook()),
+                            planRuns.variables(context.lease(), series, turn.turn()));
             context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
             return true;
         } catch (RuntimeException problem) {

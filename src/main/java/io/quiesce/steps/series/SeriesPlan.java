@@ -8,8 +8,10 @@ import io.quiesce.plan.Surveyed;
 import io.quiesce.series.Pace;
 import io.quiesce.series.Turn;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +46,13 @@ public record SeriesPlan(
                 .findFirst();
     }
 
+    /** Returns the plan-only run of each turn that has one, by the turn's name. */
+    public Map<String, PlannedChild> children() {
+        return turns.stream()
+                .filter(each -> each.turn().hasOwnPlan())
+                .collect(Collectors.toMap(each -> each.turn().name(), PlannedTurn::plan));
+    }
+
     SeriesPlan withoutChildren() {
         Set<Finding> merged = Set.copyOf(ofChildren);
         return new SeriesPlan(
@@ -51,7 +60,7 @@ public record SeriesPlan(
                 order,
                 pace,
                 turns.stream()
-                        .map(each -> new PlannedTurn(each.turn(), new PlannedChild("", "")))
+                        .map(each -> new PlannedTurn(each.turn(), PlannedChild.NONE))
                         .toList(),
                 findings.stream().filter(finding -> !merged.contains(finding)).toList(),
                 List.of());

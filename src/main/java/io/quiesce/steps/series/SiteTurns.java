@@ -1,13 +1,18 @@
 package io.quiesce.steps.series;
 
 import io.quiesce.basics.Json;
+import io.quiesce.basics.Starter;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.Site;
+import io.quiesce.lease.Battery;
 import io.quiesce.lease.Lease;
+import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -15,13 +20,16 @@ import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.series.Listing;
 import io.quiesce.series.Turn;
+import io.quiesce.steps.hosts.ShutdownNodes;
 import io.quiesce.steps.series.SeriesOrder.Tiers;
 import io.quiesce.steps.support.LeaveOut;
+import io.quiesce.steps.support.Sighting;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /** Lists the clusters of a site as the turns of a series, and prepares their plans for the site's approver. */
@@ -33,16 +41,31 @@ final class SiteTurns {
     private final Originals runbooks;
     private final Plans plans;
     private final DeployedDiagram diagrams;
+    private final Leases leases;
+    private final Battery battery;
+    private final ShutdownNodes nodes;
 
-    SiteTurns(Inventory inventory, ReadOnlyStarts starts, Originals runbooks, Plans plans, DeployedDiagram diagrams) {
+    SiteTurns(
+            Inventory inventory,
+            ReadOnlyStarts starts,
+            Originals runbooks,
+            Plans plans,
+            DeployedDiagram diagrams,
+            Leases leases,
+            Battery battery,
+            ShutdownNodes nodes) {
         this.inventory = inventory;
         this.starts = starts;
         this.runbooks = runbooks;
         this.plans = plans;
         this.diagrams = diagrams;
+        this.leases = leases;
+        this.battery = battery;
+        this.nodes = nodes;
     }
 
-    Listing list(Lease lease, SeriesOrder order) {
+    Listing list(StepContext context, SeriesOrder order) {
+        Lease lease = context.lease();
         List<List<String>> tiers =
                 inventory.site(lease.cluster()).map(Site::tiers).orElse(List.of());
         List<Turn> turns = new ArrayList<>();
@@ -52,8 +75,13 @@ final class SiteTurns {
             for (String name : tiers.get(tier - 1)) {
                 Cluster cluster = inventory.require(name);
                 String runbook = cluster.stack().id() + "-" + order.runbook();
-                whyNot(cluster, runbook, LeaveOut.of(lease))
-                        .ifPresentOrElse(findings::add, () -> turns.add(Turn.ofCluster(name, tier, runbook)));
+                Turn turn = Turn.ofCluster(name, tier, runbook);
+                Optional<Finding> untouched = whyNot(cluster, runbook, lease);
+                Optional<Finding> late = untouched.isEmpty() ? whyLate(context, turn) : Optional.empty();
+                untouched.or(() -> late).ifPresent(findings::add);
+                if (untouched.isEmpty()) {
+                    turns.add(late.isPresent() ? turn.plannedLate() : turn);
+                }
             }
         }
         if (turns.isEmpty()) {
@@ -65,15 +93,45 @@ final class SiteTurns {
         return new Listing(order.runbook(), turns, List.of(), findings);
     }
 
-    /** A missing runbook is only a note. A warning would keep every power failure of the site waiting for a person. */
-    private Optional<Finding> whyNot(Cluster cluster, String runbook, LeaveOut leaveOut) {
-        if (leaveOut.has(cluster.name())) {
+    /** With go-on no cluster waits for the checks of another. Nor does the site for a cluster that is still busy. */
+    private Optional<Finding> whyLate(StepContext context, Turn turn) {
+        boolean isBusy = leases.ofRunIfAny(context.runId()).isPresent() && !holds(context, turn.name());
+        if (isBusy || battery.goesOn(context.runId())) {
+            return Optional.of(Finding.informs(turn.name(), SiteCode.PLANNED_LATE));
+        }
+        return areAll(context, turn, Sighting::isProvedOff)
+                ? Optional.of(Finding.informs(turn.name(), SiteCode.OFF_ALREADY))
+                : Optional.empty();
+    }
+
+    boolean holds(StepContext context, String cluster) {
+        return leases.of(cluster)
+                .filter(held -> held.runId().equals(context.runId()))
+                .isPresent();
+    }
+
+    /** Whether the turn is a shutdown, and all nodes that it would power off pass the test. */
+    boolean areAll(StepContext context, Turn turn, Predicate<Sighting> test) {
+        boolean backendToo = "true".equals(context.lease().settings().get("powerOffBackend"));
+        return inventory
+                .cluster(turn.name())
+                .filter(cluster -> cluster.stack().shutdownRunbook().equals(turn.runbook("")))
+                .filter(cluster -> nodes.areAll(nodes.of(cluster, backendToo), test, context.runner()))
+                .isPresent();
+    }
+
+    private Optional<Finding> whyNot(Cluster cluster, String runbook, Lease lease) {
+        if (LeaveOut.of(lease).has(cluster.name())) {
             return Optional.of(Finding.needsConsent(cluster.name(), SiteCode.LEFT_OUT));
         }
         if (!starts.isDeployed(runbook)) {
-            boolean isShutdown = runbook.equals(cluster.stack().shutdownRunbook());
+            // a warning that never goes away would hide each new one from a scheduled readiness check
+            FindingSeverity severity =
+                    lease.person().equals(Starter.SCHEDULE) ? FindingSeverity.INFORMS : FindingSeverity.NEEDS_CONSENT;
             return Optional.of(
-                    Finding.informs(cluster.name(), isShutdown ? SiteCode.STAYS_ON : SiteCode.STAYS_AS_IT_IS, runbook));
+                    runbook.equals(cluster.stack().shutdownRunbook())
+                            ? Finding.of(severity, cluster.name(), SiteCode.STAYS_ON, runbook)
+                            : Finding.informs(cluster.name(), SiteCode.STAYS_AS_IT_IS, runbook));
         }
         return starts.furtherFields(runbook, cluster.name()).isEmpty()
                 ? Optional.empty()
@@ -97,14 +155,14 @@ final class SiteTurns {
                     List<Node> gone = parts.stream()
                             .filter(other ->
                                     order.tiers() == Tiers.AS_LISTED && SitePlan.tier(other) < SitePlan.tier(part))
-                            .flatMap(other -> nodes(other).stream())
+                            .flatMap(other -> nodesOf(other).stream())
                             .toList();
-                    return SitePlan.qualified(new EarlierTiers(gone, nodes(part)).noted(part));
+                    return SitePlan.qualified(new EarlierTiers(gone, nodesOf(part)).noted(part));
                 })
                 .toList();
     }
 
-    private List<Node> nodes(ChildPlan part) {
+    private List<Node> nodesOf(ChildPlan part) {
         return inventory.require(part.turn().name()).nodes();
     }
 
@@ -115,10 +173,14 @@ final class SiteTurns {
                 .filter(name ->
                         parts.stream().noneMatch(part -> part.turn().name().equals(name)))
                 .toList();
-        return SitePlan.view(PlanView.of(lease, title, List.of(), findings), parts, untouched, this::viewOf);
+        return SitePlan.view(
+                PlanView.of(lease, title, List.of(), findings), parts, untouched, part -> viewOf(lease, part));
     }
 
-    private PlanView viewOf(ChildPlan part) {
+    private PlanView viewOf(Lease lease, ChildPlan part) {
+        if (!part.turn().hasOwnPlan()) {
+            return PlanView.of(lease, part.turn().name(), List.of(), List.of());
+        }
         StoredView stored =
                 StoredView.in(plans.of(part.run().runId()).orElseThrow().body()).orElseThrow();
         return Json.read("the plan of a child run", stored.whole(), PlanView.class);

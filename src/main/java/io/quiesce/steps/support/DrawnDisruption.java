@@ -33,10 +33,14 @@ public final class DrawnDisruption {
      * so if the run is not about single nodes, and either shuts nodes down or leaves none in service.
      */
     public static boolean isWholeShutdown(List<DrawnAct> acts, RunScope scope, Collection<String> going) {
-        boolean reboots = acts.stream().anyMatch(act -> REBOOTING.contains(act.bean()));
         boolean isDrawn = acts.stream().anyMatch(act -> act.property(DISRUPTS).isPresent());
         return !scope.lease().settings().containsKey(NodeSelector.NODE)
-                && (!(reboots || isDrawn) || going.containsAll(scope.remainingNodes("all")));
+                && (!(reboots(acts) || isDrawn) || going.containsAll(scope.remainingNodes("all")));
+    }
+
+    /** Whether any of the steps patches or reboots a node. */
+    public static boolean reboots(List<DrawnAct> acts) {
+        return acts.stream().anyMatch(act -> REBOOTING.contains(act.bean()));
     }
 
     /** Returns the change that stops again what a patch has started: the last one so marked before this step. */

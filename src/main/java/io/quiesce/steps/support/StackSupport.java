@@ -9,6 +9,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Stack;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,11 @@ public interface StackSupport {
 
     /** Returns patterns for the names of the stack's own packages, which only its own procedure may upgrade. */
     default List<String> packages() {
+        return List.of();
+    }
+
+    /** Returns the codes of the stack's warnings about clients, guests or unflushed data. Only people accept those. */
+    default List<FindingCode> dataWarnings() {
         return List.of();
     }
 

@@ -72,6 +72,8 @@ public enum StepFailureReason implements FailureReason {
     STILL_NEEDS_REBOOT,
     /** After a patch, the packages of the stack are not those that the plan saw. */
     STACK_PACKAGES_CHANGED,
+    /** A power failure is reported, so no node is taken out of service. */
+    ON_BATTERY,
     /** A node did not go down in time. */
     NODE_NOT_DOWN,
     /** A BMC refused the login, so the power state is unknown. */

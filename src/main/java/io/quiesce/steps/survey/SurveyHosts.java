@@ -8,6 +8,7 @@ import io.quiesce.plan.Finding;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
+import io.quiesce.steps.hosts.BatteryPlans;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
@@ -42,11 +43,13 @@ final class SurveyHosts implements PlanSurvey {
     private final DeployedDiagram diagrams;
     private final ApprovedPlan plans;
     private final HostCheck hosts;
+    private final BatteryPlans battery;
 
-    SurveyHosts(DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts) {
+    SurveyHosts(DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts, BatteryPlans battery) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
+        this.battery = battery;
     }
 
     @Override
@@ -56,6 +59,7 @@ final class SurveyHosts implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
+        battery.leaveOutAbsent(context);
         String runId = context.runId();
         RunScope scope = RunScope.of(context);
         Drawn drawn = diagrams.of(runId);

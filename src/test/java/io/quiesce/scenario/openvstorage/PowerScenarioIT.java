@@ -10,6 +10,7 @@ import io.quiesce.scenario.Run;
 import io.quiesce.scenario.ScenarioIT;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -38,8 +39,13 @@ public abstract class PowerScenarioIT extends ScenarioIT {
     }
 
     public void approveInAdvance() {
-        String asked = "/in-advance?cluster=%s&reason=batteries&until=%s"
-                .formatted(LabHosts.CLUSTER, LocalDate.now().plusDays(1));
+        approveInAdvance("cluster=" + LabHosts.CLUSTER);
+    }
+
+    /** @param fields such as {@code cluster=site-lab&ifNotReady=go-on} */
+    public void approveInAdvance(String fields) {
+        String asked = "/in-advance?%s&reason=batteries&until=%s"
+                .formatted(fields, LocalDate.now().plusDays(1));
         assertThat(desk("operator").post(asked, null).status()).isEqualTo(302);
         long no =
                 jdbc.sql("select no from approval_in_advance").query(Long.class).single();
@@ -58,10 +64,18 @@ public abstract class PowerScenarioIT extends ScenarioIT {
     }
 
     public Run awaitShutdown() {
-        String shutdowns = "/engine-rest/process-instance?processDefinitionKey=open-vstorage-shutdown";
-        JsonNode begun = await().atMost(PATIENCE)
-                .until(() -> desk("operator").get(shutdowns).body(), found -> !found.isEmpty());
-        return new Run(port, begun.at("/0/id").asText());
+        String sql = "select root_id from power_failure_run where root_id in (select root_id from lease)";
+        return new Run(
+                port,
+                await().atMost(PATIENCE)
+                        .until(() -> jdbc.sql(sql).query(String.class).list(), found -> !found.isEmpty())
+                        .get(0));
+    }
+
+    /** Puts all clusters of the site back as they were. */
+    public void resetSite() {
+        beginWithAllNew();
+        Stream.of("hosts-lab", "ceph-lab").forEach(cluster -> new LabHosts(port, cluster).reset());
     }
 
     /** Unlike {@link Run#end}, tolerates a question that stays open until Quiesce answers it. */

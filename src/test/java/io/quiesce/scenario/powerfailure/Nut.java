@@ -45,10 +45,17 @@ final class Nut implements AutoCloseable {
     private final Path root;
     private final int upsdPort = FreePort.find();
     private final int quiescePort;
+    private final String reported;
     private final List<Process> daemons = new ArrayList<>();
     private int changes;
 
     Nut(Path root, int quiescePort) {
+        this(root, quiescePort, LabHosts.CLUSTER);
+    }
+
+    /** @param reported the cluster or site that the script names */
+    Nut(Path root, int quiescePort, String reported) {
+        this.reported = reported;
         this.root = root;
         this.quiescePort = quiescePort;
     }
@@ -149,7 +156,7 @@ final class Nut implements AutoCloseable {
                 .replaceAll(" /(etc|run|sbin|usr)/", " " + root + "/$1/")
                 .replace("https://quiesce.example.org", "http://127.0.0.1:" + quiescePort)
                 .replace("quiesce.example.org login ups password …", "127.0.0.1 login powersupply password lab")
-                .replaceAll("ovs-east( ovs-west)?", LabHosts.CLUSTER)
+                .replaceAll("ovs-east( ovs-west)?", reported)
                 .replace("myups@localhost", name("myups"))
                 .replace("fails 120", "fails " + TIMER_SECONDS);
     }

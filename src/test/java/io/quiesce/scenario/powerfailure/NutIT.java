@@ -1,11 +1,16 @@
 package io.quiesce.scenario.powerfailure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quiesce.Part;
+import io.quiesce.scenario.LabHosts;
 import io.quiesce.scenario.Run;
 import io.quiesce.scenario.openvstorage.PowerScenarioIT;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,6 +84,35 @@ class NutIT extends PowerScenarioIT {
             hosts.assertShutDownWithEachActDoneOnce();
             assertThat(nut.log("upsmon")).contains("battery is low", "Executing automatic power-fail shutdown");
             assertThat(nut.hasCalledShutdown()).isFalse();
+        }
+    }
+
+    @Test
+    void aSiteWithADeadHostGoesDownInOrderInTheMiddleOfARollingReboot() throws Exception {
+        LabHosts applications = new LabHosts(port, "hosts-lab");
+        LabHosts ceph = new LabHosts(port, "ceph-lab");
+        resetSite();
+        applications.power("db-2", "off");
+        try (Nut nut = new Nut(root, port, "site-lab")) {
+            nut.start("");
+            Run series = Run.start(port, "ceph-rolling-reboot", Map.of("cluster", "ceph-lab", "reason", "patch night"));
+            approveInAdvance("cluster=site-lab&ifNotReady=go-on");
+            series.approve();
+            await().atMost(PATIENCE).until(() -> !ceph.effects("reboot").isEmpty());
+
+            nut.set("myups", "OB", BELOW_THRESHOLD);
+
+            assertThat(endWithoutPeople(awaitShutdown())).isEqualTo("End_SiteIsOff");
+            assertThat(series.outcome()).isEqualTo("End_RebootAborted");
+            assertThat(ceph.effects("reboot")).hasSize(1);
+            Instant applicationsOff = applications.effects("shutdown").get(0).time();
+            assertThat(List.of(ceph, hosts)).allSatisfy(storage -> assertThat(storage.effects("shutdown"))
+                    .isNotEmpty()
+                    .allMatch(shutdown -> shutdown.time().isAfter(applicationsOff)));
+            assertThat(ceph.off()).contains("ce-1", "ce-2", "ce-3", "ce-4");
+            hosts.assertShutDownWithEachActDoneOnce();
+        } finally {
+            resetSite();
         }
     }
 

@@ -58,7 +58,12 @@ class PowerFailureIT extends PowerScenarioIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/ups/quiesce-power-failure", "src/test/resources/ups/first-version"})
+    @ValueSource(
+            strings = {
+                "docs/ups/quiesce-power-failure",
+                "src/test/resources/ups/first-version",
+                "src/test/resources/ups/second-version"
+            })
     void theScriptAndInstalledCopiesOfTheEarlierOneReportAndTakeBack(String script) throws IOException {
         callScript(script, "fails");
         Run run = awaitShutdown();

@@ -7,16 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Starter;
 import io.quiesce.plan.Readiness;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.schedule.Readinesses;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.List;
+import java.time.OffsetDateTime;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,7 +23,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /** The power fails for a site, or for a cluster of a stack without Java. */
-class SitePowerFailureStoriesIT extends SiteStory {
+class SitePowerFailureStoriesIT extends BatteryStory {
 
     @Autowired
     private ApplicationContext beans;
@@ -39,20 +36,13 @@ class SitePowerFailureStoriesIT extends SiteStory {
 
     @BeforeEach
     @AfterEach
-    void nothingIsApprovedOrReported() {
-        List.of(
-                        "approval_in_advance",
-                        "power_failure",
-                        "power_failure_run",
-                        "notice",
-                        "matter where kind = 'ALARM'",
-                        "readiness")
-                .forEach(rows -> jdbc.sql("delete from " + rows).update());
+    void nothingIsKnownToBeReady() {
+        jdbc.sql("delete from readiness").update();
     }
 
     @Test
     void aSiteGoesDownWithoutAnybodyAndIsThenKnownToBeOff() {
-        approveInAdvance("cluster=campus&backend=true");
+        ups.approveInAdvance("cluster=campus&backend=true");
 
         StoryRun run = report("campus");
         run.endsAt(OFF);
@@ -62,29 +52,44 @@ class SitePowerFailureStoriesIT extends SiteStory {
                 .isEmpty();
         assertThat(tasksOfChildren(run)).isEmpty();
         assertThat(hosts.ovs.off()).contains("ovs-b1");
-        assertThat(stateAfterReport("campus")).isEqualTo("off");
+        assertThat(ups.stateAfterReport("campus")).isEqualTo("off");
     }
 
     @Test
     void cephGoesDownAndCountsAsOffWhileItsClientStaysOn() {
-        approveInAdvance("cluster=ceph&cluster=ovs&backend=true");
+        ups.approveInAdvance("cluster=ceph&cluster=ovs&backend=true");
 
         report("ceph").until("the end", () -> lockedClusters().isEmpty());
 
         assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
-        assertThat(stateAfterReport("ceph")).isEqualTo("off");
-        assertThat(stateAfterReport("vx")).isEqualTo("refused");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("off");
+        assertThat(ups.stateAfterReport("vx")).isEqualTo("refused");
+    }
+
+    @Test
+    void anApprovalOfAnEarlierReleaseCoversOnlyACleanPlan() {
+        jdbc.sql(
+                        """
+                insert into approval_in_advance (clusters, backend, reason, until, asked_by, asked_at, approved_by, approved_at)
+                values ('hosts,ceph', false, 'batteries', :until, 'operator', :then, 'approver', :then)""")
+                .param("until", OffsetDateTime.now().plusYears(20))
+                .param("then", OffsetDateTime.now().minusDays(1))
+                .update();
+        hosts.ceph.answer("check-health", 1, "HEALTH_WARN: clock skew");
+
+        report("hosts").endsAt("End_HostsAreOff");
+        report("ceph").asks(PLAN);
     }
 
     @Test
     void aReportApprovesAPlanThatWaitsAlready() {
-        approveInAdvance("cluster=hosts");
+        ups.approveInAdvance("cluster=hosts");
         StoryRun run = storyOf(Run.start(port, "hosts-shutdown", Map.of("cluster", "hosts", "reason", "work"))
                 .id());
         run.asks(PLAN);
 
-        assertThat(stateAfterReport("hosts")).isEqualTo("running");
-        letQuiesceAnswer();
+        assertThat(ups.stateAfterReport("hosts")).isEqualTo("running");
+        ups.poll();
 
         run.endsAt("End_HostsAreOff");
         assertThat(run.decisions()).containsExactly("approver approve");
@@ -92,28 +97,29 @@ class SitePowerFailureStoriesIT extends SiteStory {
 
     @Test
     void neitherAClustersApprovalNorALateOneCoversTheSite() {
-        approveInAdvance("cluster=hosts&cluster=ceph&cluster=ovs");
+        ups.approveInAdvance("cluster=hosts&cluster=ceph&cluster=ovs");
         StoryRun run = report("campus");
         run.asks(PLAN);
         time.pass(Duration.ofSeconds(5));
-        approveInAdvance("cluster=campus");
+        ups.approveInAdvance("cluster=campus");
 
-        assertThat(stateAfterReport("campus")).isEqualTo("running");
-        letQuiesceAnswer();
+        assertThat(ups.stateAfterReport("campus")).isEqualTo("refused");
+        ups.poll();
         assertThat(run.questions()).containsExactly(PLAN);
 
-        ups().delete("/power-failure?cluster=campus");
-        letQuiesceAnswer();
+        ups.reportBack("campus");
+        ups.poll();
         run.endsAt("End_PlanWasRejected");
         assertThat(hosts.changedClusters()).isEmpty();
     }
 
     @Test
     void aClusterThatIsReportedBeforeItsSiteKeepsItsPlace() {
-        approveInAdvance("cluster=ceph&cluster=campus");
+        ups.approveInAdvance("cluster=ceph&cluster=campus");
 
-        JsonNode answer =
-                ups().post("/power-failure?cluster=ceph&cluster=campus", null).body();
+        JsonNode answer = ups.desk()
+                .post("/power-failure?cluster=ceph&cluster=campus", null)
+                .body();
 
         assertThat(answer.findValuesAsText("state")).containsExactly("running", "started");
         storyOf(answer.at("/0/run").asText()).endsAt(OFF);
@@ -125,53 +131,53 @@ class SitePowerFailureStoriesIT extends SiteStory {
         hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
         StoryRun run = start(SHUTDOWN, Map.of("leaveOut", "ovs"));
         run.asks(PLAN);
-        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
 
         runOf(run.approve(), "hosts").asks("Task_ResolveFailure");
-        assertThat(stateAfterReport("ceph")).isEqualTo("running");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("running");
         assertThat(run.column("select subject from matter where kind = 'ALARM' and root_id = ?"))
                 .hasSize(1);
 
         assertThat(control.skip(run.id(), "ceph", "operator", "still needed")).isEmpty();
-        assertThat(stateAfterReport("ceph")).isEqualTo("refused");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
     }
 
     @Test
     void aSiteDoesNotCountAsOffByARunThatLeftClustersOut() {
         StoryRun run = start(SHUTDOWN, Map.of("leaveOut", "ceph,ovs"));
-        assertThat(stateAfterReport("campus")).isEqualTo("running");
+        assertThat(ups.stateAfterReport("campus")).isEqualTo("running");
         run.approve().endsAt(OFF);
-        ups().delete("/power-failure?cluster=campus");
+        ups.reportBack("campus");
         time.pass(Duration.ofHours(1));
 
-        assertThat(stateAfterReport("campus")).isEqualTo("started");
+        assertThat(ups.stateAfterReport("campus")).isEqualTo("started");
     }
 
     @Test
     void aWarningAtAClustersTurnRaisesAnAlarmAndOutlastsTheReturnOfThePower() {
         hosts.ceph.answer("check-unknown-clients", 1, "Not in the inventory\nobject: vms/ledger on db-1");
-        approveInAdvance("cluster=campus");
+        ups.approveInAdvance("cluster=campus");
         StoryRun ceph = runOf(report("campus"), "ceph");
         ceph.asks(PLAN);
 
-        letQuiesceAnswer();
+        ups.poll();
         assertThat(ceph.column("select subject from matter where kind = 'ALARM' and root_id = ?"))
                 .hasSize(1);
-        assertThat(stateAfterReport("ceph")).isEqualTo("running");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
 
-        ups().delete("/power-failure?cluster=campus");
-        letQuiesceAnswer();
+        ups.reportBack("campus");
+        ups.poll();
         assertThat(ceph.questions()).containsExactly(PLAN);
         assertThat(hosts.ceph.changes()).isEmpty();
     }
 
     @Test
     void aSiteIsPlannedAgainWhenASilentBmcAnswers() {
-        approveInAdvance("cluster=campus");
+        ups.approveInAdvance("cluster=campus");
         hosts.ceph.fault("ce-2", Fault.BMC_DEAD);
         StoryRun first = report("campus");
         first.asks(PLAN);
-        letQuiesceAnswer();
+        ups.poll();
 
         hosts.ceph.fix("ce-2", Fault.BMC_DEAD);
         await().atMost(Duration.ofMinutes(1)).until(() -> {
@@ -228,38 +234,5 @@ class SitePowerFailureStoriesIT extends SiteStory {
     private Readiness checkReadiness() {
         planAsScheduled();
         return readinesses.of("campus").get(0);
-    }
-
-    private Desk ups() {
-        return new Desk(port, "powersupply");
-    }
-
-    private void approveInAdvance(String what) {
-        LocalDate until =
-                LocalDate.ofInstant(hosts.timeOn("db-1"), ZoneOffset.UTC).plusDays(2);
-        new Desk(port, "operator").post("/in-advance?%s&reason=batteries&until=%s".formatted(what, until), null);
-        long no = jdbc.sql("select no from approval_in_advance where approved_by is null")
-                .query(Long.class)
-                .single();
-        new Desk(port, "approver").post("/in-advance/" + no + "/approve", null);
-    }
-
-    private StoryRun report(String name) {
-        Desk.Answer begun = ups().post("/power-failure?cluster=" + name, null);
-        assertThat(begun.body().at("/0/state").asText())
-                .as(begun.body().toString())
-                .isEqualTo("started");
-        return storyOf(begun.body().at("/0/run").asText());
-    }
-
-    private String stateAfterReport(String name) {
-        return ups().post("/power-failure?cluster=" + name, null)
-                .body()
-                .at("/0/state")
-                .asText();
-    }
-
-    private void letQuiesceAnswer() {
-        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
     }
 }

@@ -33,7 +33,7 @@ class SiteStoriesIT extends SiteStory {
         down.findings().assertHas(SiteCode.STAYS_ON, "vxvm-shutdown");
         assertThat(down.page("plan.json").findValuesAsText("node")).contains("ovs/ovs-m1");
         assertThat(down.page("plan.json").path("vms")).isNotEmpty();
-        assertThat(lockedClusters()).containsExactly("campus", "ceph", "hosts", "ovs", "vx");
+        assertThat(lockedClusters()).containsExactly("campus", "ceph", "hosts", "ovs");
         assertThat(hosts.changedClusters()).isEmpty();
 
         down.approve().endsAt(OFF);
@@ -110,10 +110,12 @@ class SiteStoriesIT extends SiteStory {
     @Test
     void aClientOfAnEarlierTierIsOnlyANoteAndNobodyHasAcceptedIt() {
         hosts.ceph.answer("check-unknown-clients", 1, "Not in the inventory\nobject: vms/ledger on db-1");
-        start(SHUTDOWN, Map.of("planOnly", true, "leaveOut", "hosts")).endsAt("PlanHasWarnings");
-        start(SHUTDOWN, Map.of("planOnly", true)).endsAt("PlanReady");
+        StoryRun alone = start(SHUTDOWN, Map.of("planOnly", true, "leaveOut", "hosts"));
+        alone.endsAt("PlanHasWarnings");
+        assertThat(warnings(alone)).contains("check.warning");
         StoryRun run = start(SHUTDOWN);
         run.asks(PLAN);
+        assertThat(warnings(run)).containsExactly("site.stays-on");
         time.pass(PLAN_AGES);
 
         run.approve();

@@ -1,6 +1,9 @@
 package io.quiesce.story.site;
 
 import io.quiesce.lease.ChildRun;
+import io.quiesce.lease.Plans;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.SeriesStory;
@@ -8,6 +11,7 @@ import io.quiesce.story.StoryRun;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** The base of the stories about the site campus. */
 abstract class SiteStory extends SeriesStory<ScriptedSite> {
@@ -15,6 +19,9 @@ abstract class SiteStory extends SeriesStory<ScriptedSite> {
     static final String SHUTDOWN = "site-shutdown";
     static final String PLAN = "Task_ApprovePlan";
     static final String OFF = "End_SiteIsOff";
+
+    @Autowired
+    private Plans plans;
 
     SiteStory() {
         super(ScriptedSite::new);
@@ -53,5 +60,13 @@ abstract class SiteStory extends SeriesStory<ScriptedSite> {
 
     String page(String path) {
         return new String(new Desk(port, "operator").file(path), StandardCharsets.UTF_8);
+    }
+
+    /** The codes of the warnings in the run's plan. */
+    List<String> warnings(StoryRun run) {
+        return plans.of(run.id()).orElseThrow().findings().stream()
+                .filter(finding -> finding.severity() == FindingSeverity.NEEDS_CONSENT)
+                .map(Finding::code)
+                .toList();
     }
 }

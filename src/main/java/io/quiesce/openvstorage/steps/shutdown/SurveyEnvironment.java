@@ -13,6 +13,7 @@ import io.quiesce.openvstorage.shutdown.SurveyFindings;
 import io.quiesce.openvstorage.steps.state.ChangesInEffect;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
 import io.quiesce.plan.Finding;
+import io.quiesce.steps.hosts.BatteryPlans;
 import io.quiesce.steps.hosts.HostCheck;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
@@ -43,12 +44,15 @@ final class SurveyEnvironment implements PlanSurvey {
     private final ApprovedPlan plans;
     private final HostCheck hosts;
     private final ChangesInEffect changes;
+    private final BatteryPlans battery;
 
-    SurveyEnvironment(EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes) {
+    SurveyEnvironment(
+            EnvironmentProbe look, ApprovedPlan plans, HostCheck hosts, ChangesInEffect changes, BatteryPlans battery) {
         this.look = look;
         this.plans = plans;
         this.hosts = hosts;
         this.changes = changes;
+        this.battery = battery;
     }
 
     @Override
@@ -58,6 +62,7 @@ final class SurveyEnvironment implements PlanSurvey {
 
     @Override
     public Outcome run(StepContext context) {
+        battery.leaveOutAbsent(context);
         Lease lease = context.lease();
         Cluster cluster = context.cluster();
         Survey survey = look.survey(cluster, context);

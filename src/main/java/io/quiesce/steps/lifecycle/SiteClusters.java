@@ -1,0 +1,43 @@
+package io.quiesce.steps.lifecycle;
+
+import io.quiesce.inventory.Inventory;
+import io.quiesce.inventory.Site;
+import io.quiesce.lease.Lease;
+import io.quiesce.runbooks.readonly.ReadOnlyStarts;
+import io.quiesce.steps.support.LeaveOut;
+import java.util.List;
+import java.util.Set;
+import org.springframework.stereotype.Component;
+
+/** Says which clusters a run changes. The others stay free, so that work on them does not hold a site up. */
+@Component
+final class SiteClusters {
+
+    private static final Set<String> SHIPPED = Set.of("-shutdown", "-restart");
+
+    private final Inventory inventory;
+    private final ReadOnlyStarts starts;
+
+    SiteClusters(Inventory inventory, ReadOnlyStarts starts) {
+        this.inventory = inventory;
+        this.starts = starts;
+    }
+
+    /** Returns the run's own cluster, or those of its site that are not left out and have the runbook. */
+    List<String> of(Lease lease) {
+        LeaveOut leaveOut = LeaveOut.of(lease);
+        return inventory
+                .site(lease.cluster())
+                .map(site -> site.clusters().stream()
+                        .filter(name -> !leaveOut.has(name) && mayHaveRunbook(name, lease.runbook()))
+                        .toList())
+                .orElse(List.of(lease.cluster()));
+    }
+
+    /** Only the diagram of a user's own site runbook knows what it runs on a cluster. */
+    private boolean mayHaveRunbook(String cluster, String ofSite) {
+        String suffix = ofSite.substring(Site.STACK.id().length());
+        return !SHIPPED.contains(suffix)
+                || starts.isDeployed(inventory.require(cluster).stack().id() + suffix);
+    }
+}

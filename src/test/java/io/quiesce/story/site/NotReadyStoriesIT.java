@@ -1,0 +1,215 @@
+package io.quiesce.story.site;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.scenario.Desk;
+import io.quiesce.scenario.ShownFindings;
+import io.quiesce.steps.hosts.BatteryCode;
+import io.quiesce.steps.series.SiteCode;
+import io.quiesce.story.Fault;
+import io.quiesce.story.ScriptedCeph;
+import io.quiesce.story.StoryRun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The power fails, and the plan of the shutdown is not clean. */
+class NotReadyStoriesIT extends BatteryStory {
+
+    private static final String CLIENT = "Not in the inventory\nobject: vms/ledger on elsewhere";
+
+    @Test
+    void goOnLeavesADeadHostOutAndSaysSoInTheRecordAndTheRestart() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.apps.cutPower("db-2");
+        hosts.ceph.answer("check-health", 1, "HEALTH_WARN: clock skew");
+
+        StoryRun site = report("campus");
+        untilUnlocked(site);
+
+        site.endsAt(OFF);
+        assertThat(hosts.changedClusters()).startsWith("hosts", "hosts").contains("ceph", "ovs");
+        assertThat(site.column(
+                                "select comment_text from audit_event join child_run on child_id = run_id where parent_id = ?")
+                        .toString())
+                .contains("Accepted in both names: db-2: This node is left out", "clock skew");
+        ups.reportBack("campus");
+        StoryRun restart = start("site-restart");
+        restart.findings()
+                .assertHas(BatteryCode.ACCEPTED, ShownFindings.ANY, "This node is left out" + ShownFindings.ANY);
+        restart.findings().assertHas(BatteryCode.ACCEPTED, ShownFindings.ANY, "Health: HEALTH_WARN: clock skew.");
+    }
+
+    @Test
+    void aBlockedShutdownIsRefusedWithItsCauseAndPlannedAfreshOnceAMinute() {
+        ups.approveInAdvance("cluster=campus&cluster=ceph");
+        hosts.apps.fault("db-2", Fault.UNREACHABLE);
+        StoryRun first = report("campus");
+        first.asks(PLAN);
+        ups.poll();
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
+        int alarms = alarms(first).size();
+
+        JsonNode outcome = ups.report("campus");
+        assertThat(outcome.path("state").asText()).isEqualTo("refused");
+        assertThat(outcome.path("text").asText()).contains("db-2", "does not answer");
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("refused");
+        ups.poll();
+        assertThat(first.questions()).containsExactly(PLAN);
+        assertThat(alarms(first)).hasSize(alarms);
+
+        hosts.apps.fix("db-2", Fault.UNREACHABLE);
+        time.pass(Duration.ofMinutes(1));
+        assertThat(ups.stateAfterReport("campus")).isEqualTo("refused");
+        StoryRun second = holderOf("campus");
+        assertThat(ups.report("campus").path("repeat").asBoolean()).isTrue();
+
+        first.endsAt("End_PlanWasRejected");
+        second.endsAt(OFF);
+    }
+
+    @Test
+    void aPlanThatAPersonHasClaimedStays() {
+        ups.approveInAdvance("cluster=hosts");
+        hosts.apps.fault("db-2", Fault.UNREACHABLE);
+        StoryRun run = report("hosts");
+        run.asks(PLAN);
+        String task = run.column("select id_ from act_ru_task where proc_inst_id_ = ?")
+                .get(0);
+        new Desk(port, "operator").post("/engine-rest/task/%s/claim".formatted(task), Map.of("userId", "operator"));
+        time.pass(Duration.ofMinutes(2));
+
+        assertThat(ups.report("hosts").path("text").asText()).contains("waits for a person");
+        assertThat(run.questions()).containsExactly(PLAN);
+    }
+
+    @Test
+    void goOnAcceptsNoClientAndTheOtherClusterOfTheTierGoesDown() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.ceph.answer("check-unknown-clients", 1, CLIENT);
+
+        StoryRun site = report("campus");
+        unattended(site, "Open vStorage to go off", () -> hosts.ovs.off().contains("ovs-m1"));
+
+        assertThat(hosts.ceph.changes()).isEmpty();
+        assertThat(ups.report("campus").path("text").asText()).contains("The plan for ceph", "vms/ledger");
+        hosts.ceph.fix("check-unknown-clients");
+        untilUnlocked(site);
+        site.endsAt(OFF);
+    }
+
+    @Test
+    void goOnAcceptsNoVolumeThatCannotBeFlushed() {
+        ups.approveInAdvance("cluster=ovs" + GO_ON);
+        hosts.ovs.fault("ovs-m1", Fault.HALTED_VOLUME);
+
+        report("ovs").asks(PLAN);
+
+        assertThat(ups.report("ovs").path("text").asText()).contains("cannot be flushed");
+        assertThat(hosts.ovs.changes()).isEmpty();
+    }
+
+    @Test
+    void theNextTierBeginsAtTheLastMoment() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        jdbc.sql("insert into run_time values ('ceph', 'ceph-shutdown', 90), ('ovs', 'open-vstorage-shutdown', 60)")
+                .update();
+        hosts.apps.fault("db-1", Fault.APPLICATION_DOES_NOT_STOP);
+
+        StoryRun site = report("campus");
+        time.pass(Duration.ofSeconds(1));
+        time.pass(Duration.ofSeconds(465));
+        assertThat(hosts.ceph.changes()).isEmpty();
+        time.pass(Duration.ofSeconds(20));
+
+        assertThat(hosts.ceph.changes()).isNotEmpty();
+        assertThat(site.notes()).anyMatch(note -> note.startsWith("ceph: An earlier tier is not done"));
+    }
+
+    @Test
+    void aSilentClusterIsLeftOutAndNotCountedAsOff() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.apps.nodes().forEach(node -> hosts.apps.fault(node, Fault.UNREACHABLE));
+
+        StoryRun site = report("campus");
+        untilUnlocked(site);
+
+        site.endsAt("End_ClustersAreLeft");
+        assertThat(site.column("select comment_text from audit_event where run_id = ?")
+                        .toString())
+                .contains("It is not known to be off.");
+        assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
+        start("site-restart").findings().assertHas(BatteryCode.SKIPPED, site.id());
+    }
+
+    @Test
+    void aClusterThatIsOffCountsAsDoneForAPersonTooAndOneThatStaysOnIsAWarning() {
+        ScriptedCeph.SERVERS.forEach(hosts.ceph::cutPower);
+        assertThat(ups.stateAfterReport("ceph")).isEqualTo("off");
+
+        StoryRun site = start(SHUTDOWN);
+
+        site.findings().assertHas(SiteCode.OFF_ALREADY);
+        assertThat(warnings(site)).containsExactly(SiteCode.STAYS_ON.id());
+        assertThat(lockedClusters()).doesNotContain("vx");
+        site.approve().endsAt(OFF);
+        assertThat(hosts.changedClusters()).doesNotContain("ceph");
+    }
+
+    @Test
+    void anUnknownChoiceIsRefused() {
+        Desk.Answer answer =
+                new Desk(port, "operator").post("/in-advance?cluster=ceph&reason=x&ifNotReady=force", null);
+
+        assertThat(answer.status()).isEqualTo(400);
+        assertThat(answer.message()).contains("force", "ask or go-on");
+    }
+
+    @Test
+    void theOutlookNamesWhoWouldWaitAndPeopleAreToldWhenItGetsWorse() {
+        ups.approveInAdvance("cluster=campus" + GO_ON);
+        hosts.apps.cutPower("db-2");
+        assertThat(outlook()).containsExactly("hosts unattended", "ceph unattended", "ovs unattended", "vx untouched");
+        assertThat(messages()).isZero();
+
+        hosts.ceph.answer("check-unknown-clients", 1, CLIENT);
+        time.pass(Duration.ofHours(1));
+
+        assertThat(outlook()).containsExactly("hosts unattended", "ceph waits", "ovs unattended", "vx untouched");
+        assertThat(page("/")).contains("ceph waits for a person.", "vms/ledger", "It accepts this: db-2");
+        time.pass(Duration.ofHours(1));
+        outlook();
+        assertThat(messages()).isOne();
+    }
+
+    @Test
+    void withAskOneDeadHostMakesTheWholeSiteWait() {
+        ups.approveInAdvance("cluster=campus");
+        hosts.apps.cutPower("db-2");
+
+        assertThat(outlook()).containsExactly("hosts waits", "ceph waits", "ovs waits", "vx untouched");
+    }
+
+    private List<String> outlook() {
+        ups.startOutlook();
+        time.runUntil(() -> jdbc.sql("select * from read_only_run where ended_at is null")
+                .query()
+                .listOfRows()
+                .isEmpty());
+        List<String> fates = new ArrayList<>();
+        ups.readiness("campus")
+                .at("/outlook/clusters")
+                .forEach(fate -> fates.add(fate.path("cluster").asText() + " "
+                        + fate.path("course").asText()));
+        return fates;
+    }
+
+    private long messages() {
+        return jdbc.sql("select count(*) from matter where kind = 'MESSAGE'")
+                .query(Long.class)
+                .single();
+    }
+}
