@@ -282,6 +282,7 @@ class PackageRulesTest {
                                 "org.camunda.bpm.engine..",
                                 "org.slf4j..",
                                 "org.springframework.beans..",
+                                "org.springframework.boot.availability..",
                                 "org.springframework.dao..",
                                 "org.springframework.jdbc..",
                                 "org.springframework.scheduling..",

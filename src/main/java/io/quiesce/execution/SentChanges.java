@@ -4,6 +4,7 @@ import io.quiesce.command.Command;
 import io.quiesce.command.CommandResult;
 import io.quiesce.command.CommandResult.ConnectionLost;
 import io.quiesce.command.CommandResult.Exited;
+import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Output;
 import io.quiesce.command.Reading;
 import io.quiesce.command.Target;
@@ -129,6 +130,31 @@ public final class SentChanges {
     /** Starts the change, once for this try. Call it only if {@link #latest} shows no earlier copy that may still run. */
     public CommandResult send(StepContext context, Target target, Command change) {
         return held.run(context, target, change.id(), change);
+    }
+
+    /** Returns a runner that sends a change only if no earlier copy of it may still run, and polls that otherwise. */
+    public CommandRunner runner(StepContext context) {
+        return new CommandRunner() {
+            @Override
+            public CommandResult run(Target target, Command command) {
+                return command.kind().isAct()
+                        ? latest(context, target, command)
+                                .filter(sent -> sent.isOwn() || sent.mayStillRun())
+                                .map(SentChange::result)
+                                .orElseGet(() -> send(context, target, command))
+                        : context.runner().run(target, command);
+            }
+
+            @Override
+            public void forget(Target target, String id) {
+                context.runner().forget(target, id);
+            }
+
+            @Override
+            public CommandResult stop(Target target, String idPrefix) {
+                return context.runner().stop(target, idPrefix);
+            }
+        };
     }
 
     /** Records that the change is over although its answer was lost, so that its job directory is removed as usual. */

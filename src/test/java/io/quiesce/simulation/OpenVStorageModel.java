@@ -182,7 +182,9 @@ final class OpenVStorageModel implements Model {
 
     @Override
     public boolean contradicts(String end, String node) {
+        // only the reboot of this node costs a log, and a later run does not wait for an old fault
         return end.equals("End_NodeIsBack")
+                && node.equals("ovs-e1")
                 && hosts.changes("reboot").contains(node)
                 && !STORAGE_NODES.stream().allMatch(hosts::hasLog);
     }

@@ -77,6 +77,7 @@ final class OldRuns {
             "notice",
             "matter",
             "power_failure_question",
+            "yielding_run",
             "power_failure_run",
             "command",
             "work",

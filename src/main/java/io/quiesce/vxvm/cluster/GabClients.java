@@ -1,17 +1,21 @@
 package io.quiesce.vxvm.cluster;
 
 import io.quiesce.command.Command;
+import io.quiesce.command.CommandRunner;
+import io.quiesce.command.Reading;
 import io.quiesce.command.Sends;
+import io.quiesce.command.Target;
+import io.quiesce.hosts.ActReceipt;
 import io.quiesce.vxvm.VeritasPath;
 import java.time.Duration;
 
 /**
- * The commands that stop the programs which keep GAB ports open on a node that has left. Each command is started once, and the caller
+ * Stops the programs that keep GAB ports open on a node that has left. Each command is started once, and the caller
  * checks the result with {@code MemberProbe}. Fencing, GAB and LLT are left to the node's own shutdown.
  */
 @Sends(value = "hastop -local -noautodisable", source = "Veritas Cluster Server 5.0, hastop(1M)")
 @Sends(value = "fsclustadm cfsdeinit", source = "Veritas InfoScale 7, fsclustadm(1M)")
-public final class GabClients {
+public record GabClients(CommandRunner runner) {
 
     /** Without the option, groups that may run on this node could not fail over between the others meanwhile. */
     public static final String STOP_VCS = "hastop -local -noautodisable";
@@ -20,15 +24,13 @@ public final class GabClients {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
-    private GabClients() {}
-
     /** Closes port h. Every service group must be offline on the node, or VCS stops it without a failover. */
-    public static Command stopVcs() {
-        return Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE);
+    public Reading<ActReceipt> stopVcs(Target on) {
+        return ActReceipt.by(runner, on, Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE));
     }
 
     /** Closes port f. */
-    public static Command stopCfs() {
-        return Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE);
+    public Reading<ActReceipt> stopCfs(Target on) {
+        return ActReceipt.by(runner, on, Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE));
     }
 }

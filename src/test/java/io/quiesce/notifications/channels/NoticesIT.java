@@ -337,7 +337,12 @@ class NoticesIT {
     void aPowerFailureIsOneAlertUntilThePowerIsBackOrTheRunEnds() throws Exception {
         String report = "/power-failure?cluster=test-ovs";
         String run = runOf(post("ups", "powersupply", report));
-        assertThat(runOf(post("ups", "powersupply", report))).isEqualTo(run);
+        // only a report after a pause raises the alarm again
+        jdbc.sql("update power_failure_run set reported_at = dateadd('MINUTE', -1, reported_at)")
+                .update();
+        jdbc.sql("update power_failure set failed_at = dateadd('MINUTE', -2, failed_at)")
+                .update();
+        assertThat(post("ups", "powersupply", report).body()).contains(run);
         await().atMost(PATIENCE).until(() -> alarms().size() >= 2);
 
         runtime.deleteProcessInstance(run, "the generator runs");
@@ -386,7 +391,8 @@ class NoticesIT {
         assertThat(asked.get("title").asText()).isEqualTo("test-ovs: Approve a shutdown for when the power fails?");
         assertThat(asked.get("detail").asText())
                 .startsWith("oskar asks for it.")
-                .endsWith("The backend nodes stay on. Reason: batteries");
+                .endsWith(
+                        "The backend nodes stay on. If the plan is not clean, it waits for a person. Reason: batteries");
         assertThat(asked.get("link").asText()).isEqualTo("https://quiesce.example.org/in-advance");
         assertThat(mails("olga@example.org", "when the power fails")).isEmpty();
 

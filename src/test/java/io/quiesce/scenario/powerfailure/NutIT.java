@@ -98,15 +98,17 @@ class NutIT extends PowerScenarioIT {
             Run series = Run.start(port, "ceph-rolling-reboot", Map.of("cluster", "ceph-lab", "reason", "patch night"));
             approveInAdvance("cluster=site-lab&ifNotReady=go-on");
             series.approve();
-            await().atMost(PATIENCE).until(() -> !ceph.effects("reboot").isEmpty());
+            await().atMost(PATIENCE)
+                    .until(() -> !ceph.effects("reboot requested").isEmpty());
 
             nut.set("myups", "OB", BELOW_THRESHOLD);
 
             assertThat(endWithoutPeople(awaitShutdown())).isEqualTo("End_SiteIsOff");
             assertThat(series.outcome()).isEqualTo("End_RebootAborted");
-            assertThat(ceph.effects("reboot")).hasSize(1);
-            Instant applicationsOff = applications.effects("shutdown").get(0).time();
-            assertThat(List.of(ceph, hosts)).allSatisfy(storage -> assertThat(storage.effects("shutdown"))
+            assertThat(ceph.effects("reboot requested")).hasSize(1);
+            Instant applicationsOff =
+                    applications.effects("shutdown requested").get(0).time();
+            assertThat(List.of(ceph, hosts)).allSatisfy(storage -> assertThat(storage.effects("shutdown requested"))
                     .isNotEmpty()
                     .allMatch(shutdown -> shutdown.time().isAfter(applicationsOff)));
             assertThat(ceph.off()).contains("ce-1", "ce-2", "ce-3", "ce-4");

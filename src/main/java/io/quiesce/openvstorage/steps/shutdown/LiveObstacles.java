@@ -69,6 +69,18 @@ public final class LiveObstacles {
         return findings;
     }
 
+    /** Returns a finding for each guest on the staying nodes that uses a volume of a node that goes off. */
+    List<Finding> guestsOn(Set<String> staying, StepContext context, ShutdownPlan plan, Collection<Target> going) {
+        Survey survey = probe.survey(context.cluster(), context);
+        return going.stream()
+                .flatMap(server ->
+                        Obstacles.of(survey, server, MasterCount.without(server, survey), volumesOf(server, plan))
+                                .stream())
+                .filter(finding -> ServerCode.GUEST_USES_VOLUMES.id().equals(finding.code()))
+                .filter(finding -> staying.containsAll(finding.values().getOrDefault("node", List.of())))
+                .toList();
+    }
+
     private static Set<String> volumesOf(Target server, ShutdownPlan plan) {
         return plan.pools().stream()
                 .filter(pool -> pool.node().equals(server.node()))

@@ -9,12 +9,15 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.shutdown.NodeToPowerOff;
 import io.quiesce.openvstorage.shutdown.ShutdownPlan;
 import io.quiesce.openvstorage.steps.shutdown.PowerOffGate.Owed;
+import io.quiesce.openvstorage.steps.state.OpenVStorageFailureReason;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.steps.state.SurveyedShutdown;
+import io.quiesce.plan.Finding;
 import io.quiesce.steps.hosts.OwnControllers;
 import io.quiesce.steps.power.GoOffRequest;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.steps.support.MayStop;
 import io.quiesce.transcript.Decisions;
 import java.time.Duration;
@@ -49,6 +52,8 @@ import org.springframework.stereotype.Component;
 @Component
 final class PowerOffNodes implements Step {
 
+    private static final int MAX_NAMED = 5;
+
     private final ShutdownRecords records;
     private final PowerOffGate gate;
     private final MayStop mayStop;
@@ -57,6 +62,7 @@ final class PowerOffNodes implements Step {
     private final DrainSettings settings;
     private final SecondDrain secondDrain;
     private final Decisions decisions;
+    private final LiveObstacles obstacles;
 
     PowerOffNodes(
             ShutdownRecords records,
@@ -66,7 +72,8 @@ final class PowerOffNodes implements Step {
             GoOffRequest request,
             DrainSettings settings,
             SecondDrain secondDrain,
-            Decisions decisions) {
+            Decisions decisions,
+            LiveObstacles obstacles) {
         this.records = records;
         this.gate = gate;
         this.mayStop = mayStop;
@@ -75,6 +82,7 @@ final class PowerOffNodes implements Step {
         this.settings = settings;
         this.secondDrain = secondDrain;
         this.decisions = decisions;
+        this.obstacles = obstacles;
     }
 
     @Override
@@ -104,9 +112,27 @@ final class PowerOffNodes implements Step {
             going.addAll(failure.objects());
             return Outcome.disturbed(failure.withObjects(List.copyOf(going)));
         }
-        Optional<Outcome> refusal =
-                plan.ofOneServer() ? mayStop.ask(context, name(), machineIds.keySet()) : Optional.empty();
+        Optional<Outcome> refusal = plan.ofOneServer()
+                ? mayStop.ask(context, name(), machineIds.keySet())
+                : usedByGuestThatStays(context, machineIds.keySet());
         return refusal.orElseGet(() -> powerOff(context, machineIds));
+    }
+
+    /** To leave a node on excuses its own volumes, but not what its guests still write to those of other nodes. */
+    private Optional<Outcome> usedByGuestThatStays(StepContext context, Set<Target> going) {
+        SurveyedShutdown approved = context.approvedPlan(SurveyedShutdown.class);
+        Set<String> staying = new TreeSet<>(PowerOffSelection.leftOn(decisions, context.runId()));
+        approved.findings().stream()
+                .filter(finding -> LeaveOutCode.NODE_UP.id().equals(finding.code()))
+                .forEach(finding -> staying.add(finding.subject()));
+        List<Finding> guests =
+                staying.isEmpty() ? List.of() : obstacles.guestsOn(staying, context, approved.plan(), going);
+        return guests.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outcome.failed(
+                        Failure.of(OpenVStorageFailureReason.NODE_NEEDED, name(), Finding.sentences(guests, MAX_NAMED))
+                                .onNodes(going.stream().map(Target::node).toList())
+                                .skippedBy(PowerOffSentences.THESE_STAY_ON)));
     }
 
     private Outcome powerOff(StepContext context, Map<Target, String> machineIds) {

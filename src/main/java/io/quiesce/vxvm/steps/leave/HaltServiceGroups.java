@@ -73,7 +73,7 @@ final class HaltServiceGroups implements Step {
         if (vcs.isMoving(group, host)) {
             return round.againOrFailed(VxvmStepSentences.notOffline(group, vcs));
         }
-        ServiceGroups groups = new ServiceGroups(round.runner());
+        ServiceGroups groups = new ServiceGroups(round.requests());
         Reading<ActReceipt> answer = move.to().isEmpty()
                 ? groups.offline(round.node(), group, host)
                 : groups.switchTo(round.node(), group, move.to());

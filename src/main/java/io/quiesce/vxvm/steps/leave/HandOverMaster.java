@@ -67,7 +67,7 @@ final class HandOverMaster implements Step {
         }
         if (handover instanceof MasterHandover.HandRoleTo ask) {
             return round.afterRequest(
-                    new Clustering(round.runner()).handMasterTo(round.node(), ask.host()),
+                    new Clustering(round.requests()).handMasterTo(round.node(), ask.host()),
                     "The master role was not handed to " + plan.newMaster(),
                     "The node is still the master.");
         }

@@ -117,7 +117,7 @@ final class UnmountFileSystems implements Step {
 
     private Outcome movePrimary(NodeRound round, LeavePlan plan, PrimaryMove primary) {
         round.take(record -> record.withPrimary(primary.point()));
-        Reading<ActReceipt> answer = new Mounts(round.runner()).makePrimary(round.node(), primary.point());
+        Reading<ActReceipt> answer = new Mounts(round.requests()).makePrimary(round.node(), primary.point());
         return round.afterRequest(
                 answer,
                 "%s could not become CFS primary of %s".formatted(primary.toNode(), primary.point()),
@@ -131,7 +131,8 @@ final class UnmountFileSystems implements Step {
         if (offline.isMoving()) {
             return round.againOrFailed(notOffline);
         }
-        Reading<ActReceipt> answer = new ServiceGroups(round.runner()).offline(round.node(), move.group(), plan.host());
+        Reading<ActReceipt> answer =
+                new ServiceGroups(round.requests()).offline(round.node(), move.group(), plan.host());
         return round.afterRequest(
                 answer, "VCS refused to take the service group %s offline".formatted(move.group()), notOffline);
     }

@@ -4,7 +4,6 @@ import static io.quiesce.vxvm.steps.state.VxvmFailureReason.GROUPS_NOT_OFFLINE;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.MEMBER_AGAIN;
 import static io.quiesce.vxvm.steps.state.VxvmFailureReason.REQUEST_REFUSED;
 
-import io.quiesce.command.Command;
 import io.quiesce.command.Reading;
 import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
@@ -68,16 +67,21 @@ final class CloseGabPorts implements Step {
 
     private static Outcome act(NodeRound round, Member node) {
         GabClosing next = GabClosing.next(node);
+        GabClients clients = new GabClients(round.requests());
         String stillOpen = "GAB ports are still open: %s.".formatted(String.join(", ", BeforeReboot.openPorts(node)));
         if (next instanceof GabClosing.Closed) {
             round.note(node.node() + ": GAB ports f, h, u, v and w are closed");
             return Outcome.done();
         }
         if (next instanceof GabClosing.StopVcs) {
-            return stop(round, "VCS", GabClients.stopVcs(), stillOpen);
+            return round.unlessItMayStop()
+                    .orElseGet(
+                            () -> round.afterRequest(clients.stopVcs(round.node()), "VCS refused to stop", stillOpen));
         }
         if (next instanceof GabClosing.StopCfs) {
-            return stop(round, "CFS", GabClients.stopCfs(), stillOpen);
+            return round.unlessItMayStop()
+                    .orElseGet(
+                            () -> round.afterRequest(clients.stopCfs(round.node()), "CFS refused to stop", stillOpen));
         }
         if (next instanceof GabClosing.GroupsNotOffline online) {
             return round.failed(
@@ -94,12 +98,5 @@ final class CloseGabPorts implements Step {
                         "The node had left, and is now %s."
                                 .formatted(node.membership().stateText()))
                 : round.againOrFailed(stillOpen);
-    }
-
-    /** A retry waits for a command that still runs, and starts no second one beside it. */
-    private static Outcome stop(NodeRound round, String program, Command command, String stillOpen) {
-        return round.awaitEnd(command, stillOpen + " The stop of " + program)
-                .or(round::unlessItMayStop)
-                .orElseGet(() -> round.afterRequest(round.send(command), program + " refused to stop", stillOpen));
     }
 }

@@ -50,7 +50,7 @@ final class GroupsBack {
         if (group.isPresent() && isMoving(group.get(), host)) {
             return round.againOrFailed(notOnline);
         }
-        ServiceGroups groups = new ServiceGroups(round.runner());
+        ServiceGroups groups = new ServiceGroups(round.requests());
         Reading<ActReceipt> answer = group.isPresent() && runsElsewhere(group.get(), host)
                 ? groups.switchTo(round.node(), name, host)
                 : groups.online(round.node(), name, host);

@@ -56,7 +56,7 @@ final class MovePrimariesBack implements Step {
         for (String mountPoint : taken.record().primaries()) {
             if (!primary(openness.orElseThrow(), mountPoint).equals(taken.host())) {
                 return round.afterRequest(
-                        new Mounts(round.runner()).makePrimary(round.node(), mountPoint),
+                        new Mounts(round.requests()).makePrimary(round.node(), mountPoint),
                         "The node could not become CFS primary of " + mountPoint,
                         "The node is not the CFS primary of %s.".formatted(mountPoint));
             }

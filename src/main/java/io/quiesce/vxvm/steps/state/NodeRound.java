@@ -57,6 +57,11 @@ public record NodeRound(
         return context.runner();
     }
 
+    /** Like {@link #runner}, for requests: a retry waits for a copy that still runs, and starts no second one. */
+    public CommandRunner requests() {
+        return steps.changes().runner(context);
+    }
+
     public void note(String text) {
         context.note(text);
     }
