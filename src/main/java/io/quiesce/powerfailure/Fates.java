@@ -11,7 +11,6 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.plan.Readiness;
 import io.quiesce.powerfailure.Outlook.Course;
 import io.quiesce.powerfailure.Outlook.Fate;
-import io.quiesce.steps.hosts.BatteryCode;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.series.SeriesPlan;
 import io.quiesce.steps.series.SiteCode;
@@ -66,8 +65,9 @@ final class Fates {
             return ofCluster(cluster, plans.of(child.runId()).orElseThrow(), child.onlyNoted(), approval);
         }
         Optional<Finding> own = site.findings().stream()
-                .filter(finding -> finding.subject().equals(cluster)
-                        && !BatteryCode.SKIPPED.id().equals(finding.code()))
+                .filter(finding -> finding.subject().equals(cluster))
+                .filter(finding -> finding.severity() != FindingSeverity.INFORMS
+                        || SiteCode.OFF_ALREADY.id().equals(finding.code()))
                 .findFirst();
         String code = own.map(Finding::code).orElse("");
         if (code.equals(SiteCode.OFF_ALREADY.id())) {

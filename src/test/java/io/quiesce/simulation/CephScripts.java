@@ -37,6 +37,7 @@ final class CephScripts extends ScriptedCeph {
     private boolean isShuttingDown;
 
     private List<String> skipped = List.of();
+    private boolean goesOn;
     private boolean hasClientLeft;
 
     CephScripts(Clock clock) {
@@ -66,6 +67,7 @@ final class CephScripts extends ScriptedCeph {
         command.script()
                 .ifPresent(call -> skipped = List.of(
                         call.environment().getOrDefault("QUIESCE_SKIPPED", "").split("\\s+")));
+        command.script().ifPresent(call -> goesOn = call.environment().containsKey("QUIESCE_GO_ON"));
         return super.run(target, command);
     }
 
@@ -117,6 +119,7 @@ final class CephScripts extends ScriptedCeph {
             case "check-flags" -> flags(String.join("", arguments));
             case "check-pgs-clean" ->
                 isPastClients()
+                                || (goesOn && !isInactive())
                                 || (state.down(OSDS).isEmpty()
                                         && state.recovering().isEmpty())
                         ? ok()

@@ -2,6 +2,7 @@ package io.quiesce.simulation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
+import io.quiesce.steps.support.ApplicationCode;
 import io.quiesce.story.ScriptedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -221,6 +222,11 @@ final class Person {
             trial.judge.approved(run, warnings);
             trial.judge.requireNamed(
                     trial.leftBefore(run), String.join(" ", texts(findings.stream())), "the next plan");
+            findings.stream()
+                    .filter(finding ->
+                            finding.path("code").asText().equals(ApplicationCode.HALTED_ELSEWHERE_LATER.id()))
+                    .forEach(finding ->
+                            trial.world.leaveToPerson(finding.path("text").asText()));
         } else if (choice.equals("confirm")) {
             trial.judge.forced(run);
         } else if (choice.equals("proceed")) {

@@ -81,6 +81,16 @@ final class World {
                 .forEach(foreign::add);
     }
 
+    /** A plan says that it leaves the start of some applications to a person, since they may have moved. */
+    void leaveToPerson(String sentence) {
+        List.copyOf(ours.keySet()).stream()
+                .filter(outage -> outage.isWorkload() && sentence.contains(outage.toString()))
+                .forEach(outage -> {
+                    ours.remove(outage);
+                    foreign.add(outage);
+                });
+    }
+
     /** Does something behind the back of Quiesce. */
     void byOthers(Runnable action) {
         Set<Outage> before = model.outages();

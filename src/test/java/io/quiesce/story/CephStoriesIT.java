@@ -146,7 +146,7 @@ class CephStoriesIT extends Story<ScriptedCeph> {
     @ParameterizedTest
     @CsvSource({
         "ceph-restart, End_RestartAbandoned, End_ClusterIsBack",
-        "ceph-start-host, End_StartAbandoned, End_HostIsBack"
+        "ceph-start-host, End_StartAbandoned, End_StepsWereSkipped"
     })
     void anApplicationStaysHaltedUntilARunHasStartedIt(String runbook, String abandoned, String done) {
         hosts.answer("check-no-clients", CRITICAL, "One client is left.");

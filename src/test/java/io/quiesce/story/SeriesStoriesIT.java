@@ -75,7 +75,7 @@ class SeriesStoriesIT extends SeriesStory<ScriptedHosts> {
                         """
                         update work set state = 'QUEUED', owner = null, due_at = ?
                         where root_id = ? and bean = ? and state = 'CLOSED'""")
-                .params(OffsetDateTime.now(clock), run.id(), bean)
+                .params(OffsetDateTime.now(clock).minusSeconds(1), run.id(), bean)
                 .update();
         assertThat(repeated).isOne();
         time.runWhatIsDue();

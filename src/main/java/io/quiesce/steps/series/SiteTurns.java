@@ -3,6 +3,7 @@ package io.quiesce.steps.series;
 import io.quiesce.basics.Json;
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
@@ -13,6 +14,7 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.Plans;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.plan.OpenChange;
 import io.quiesce.runbooks.approval.PlanView;
 import io.quiesce.runbooks.approval.StoredView;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
@@ -20,6 +22,7 @@ import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.series.Listing;
 import io.quiesce.series.Turn;
+import io.quiesce.steps.changes.OpenChangeCode;
 import io.quiesce.steps.hosts.ShutdownNodes;
 import io.quiesce.steps.series.SeriesOrder.Tiers;
 import io.quiesce.steps.support.LeaveOut;
@@ -44,6 +47,7 @@ final class SiteTurns {
     private final Leases leases;
     private final Battery battery;
     private final ShutdownNodes nodes;
+    private final OpenChanges changes;
 
     SiteTurns(
             Inventory inventory,
@@ -53,7 +57,8 @@ final class SiteTurns {
             DeployedDiagram diagrams,
             Leases leases,
             Battery battery,
-            ShutdownNodes nodes) {
+            ShutdownNodes nodes,
+            OpenChanges changes) {
         this.inventory = inventory;
         this.starts = starts;
         this.runbooks = runbooks;
@@ -62,6 +67,7 @@ final class SiteTurns {
         this.leases = leases;
         this.battery = battery;
         this.nodes = nodes;
+        this.changes = changes;
     }
 
     Listing list(StepContext context, SeriesOrder order) {
@@ -79,6 +85,7 @@ final class SiteTurns {
                 Optional<Finding> untouched = whyNot(cluster, runbook, lease);
                 Optional<Finding> late = untouched.isEmpty() ? whyLate(context, turn) : Optional.empty();
                 untouched.or(() -> late).ifPresent(findings::add);
+                late.flatMap(any -> stillInEffect(name)).ifPresent(findings::add);
                 if (untouched.isEmpty()) {
                     turns.add(late.isPresent() ? turn.plannedLate() : turn);
                 }
@@ -102,6 +109,15 @@ final class SiteTurns {
         return areAll(context, turn, Sighting::isProvedOff)
                 ? Optional.of(Finding.informs(turn.name(), SiteCode.OFF_ALREADY))
                 : Optional.empty();
+    }
+
+    /** Without a plan of its own, nothing else would name the cluster's open changes. */
+    private Optional<Finding> stillInEffect(String cluster) {
+        List<String> texts =
+                changes.of(cluster).stream().map(OpenChange::text).sorted().toList();
+        return texts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Finding.informs(cluster, OpenChangeCode.STILL_IN_EFFECT, texts));
     }
 
     boolean holds(StepContext context, String cluster) {
