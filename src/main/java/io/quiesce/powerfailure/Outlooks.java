@@ -13,7 +13,6 @@ import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.support.Sighting;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +74,10 @@ public final class Outlooks implements ReadOnlyRunOver {
         Map<String, Approval> approved = new TreeMap<>();
         approvals.open().stream()
                 .filter(approval -> approval.approvedBy() != null)
-                .sorted(Comparator.comparing(Approval::goesOn))
-                .forEach(approval -> approval.clusters().forEach(name -> approved.put(name, approval)));
+                .forEach(approval -> approval.clusters()
+                        .forEach(name -> approved.merge(name, approval, (one, other) -> shutdowns
+                                .approval(name)
+                                .orElse(other))));
         Map<String, OutlookRows.Row> known =
                 rows.all().stream().collect(Collectors.toMap(OutlookRows.Row::name, row -> row));
         known.keySet().stream().filter(name -> !approved.containsKey(name)).forEach(this::forget);
@@ -134,7 +135,7 @@ public final class Outlooks implements ReadOnlyRunOver {
         }
     }
 
-    /** Any other plan of the shutdown, such as that of a schedule, may have found news, so the next check follows it. */
+    /** Any other plan-only run, such as that of a schedule, may have found news, so the next check follows it. */
     @Override
     public void over(ReadOnlyRun run) {
         String name = run.lease().cluster();

@@ -112,10 +112,9 @@ final class Preemption {
             transaction.executeWithoutResult(status -> {
                 yielding.add(run, report);
                 leases.stopLending(run);
-                transcript.note(
-                        run,
-                        report.person(),
-                        reason(report.cluster(), report.person()) + " No further node, patch or reboot is begun.");
+                String text = reason(report.cluster(), report.person()) + " No further node, patch or reboot is begun.";
+                Stream.concat(Stream.of(run), children.activeIds(run).stream())
+                        .forEach(each -> transcript.note(each, report.person(), text));
             });
         } catch (DuplicateKeyException concurrentReport) {
             log.debug("another report is ending the run {}", run);
