@@ -15,6 +15,7 @@ import io.quiesce.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.powerfailure.YieldingRuns.Yielding;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
+import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.disruption.RefusedNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.transcript.Transcript;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.camunda.bpm.engine.ProcessEngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
@@ -127,7 +127,7 @@ final class Preemption {
             if (leases.runExists(each.run()) && !shutdowns.isAborted(each.run())) {
                 end(each);
             }
-        } catch (ProcessEngineException moved) {
+        } catch (RuntimeException moved) {
             log.warn(
                     "the run {} could not be ended for a power failure, which is tried again: {}",
                     each.run(),
@@ -147,13 +147,13 @@ final class Preemption {
     }
 
     private void end(Yielding each) {
-        String reason = reason(each.reported(), each.reportedBy());
         List<OpenTask> tasks = runs.tasksOf(each.run());
         Optional<OpenTask> plan = tasks.stream()
                 .filter(task -> task.asker().equals(each.run()) && task.key().equals(AnswerInAdvance.APPROVE_PLAN))
                 .findFirst();
-        if (plan.isPresent() && plans.of(each.run()).map(StoredPlan::approvedBy).isEmpty()) {
-            waiting.answer(plan.get().id(), "reject", each.reportedBy(), reason);
+        if (plan.isPresent()
+                && plans.of(each.run()).map(StoredPlan::approvedBy).isEmpty()
+                && answers(plan.get(), "reject", each)) {
             return;
         }
         List<String> working = children.activeIds(each.run());
@@ -162,13 +162,22 @@ final class Preemption {
             List<OpenTask> own =
                     tasks.stream().filter(task -> task.asker().equals(run)).toList();
             Yield verdict = Yield.of(worker(run, own), Duration.between(each.since(), clock.instant()), isUrgent(each));
-            if (verdict == Yield.SKIP) {
-                waiting.answer(own.get(0).id(), Decision.SKIP, each.reportedBy(), reason);
-            }
-            isOver &= verdict == Yield.END;
+            isOver &= verdict == Yield.END || (verdict == Yield.SKIP && !answers(own.get(0), Decision.SKIP, each));
         }
         if (isOver) {
-            aborts.tryToAbort(each.run(), each.reportedBy(), reason);
+            aborts.tryToAbort(each.run(), each.reportedBy(), reason(each.reported(), each.reportedBy()));
+        }
+    }
+
+    /** Returns false if the question does not take this answer. The run is aborted then. */
+    private boolean answers(OpenTask task, String choice, Yielding each) {
+        try {
+            waiting.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));
+            return true;
+        } catch (RuntimeException problem) {
+            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            log.info("the run {} does not take the answer {}: {}", task.asker(), choice, refusal.getMessage());
+            return false;
         }
     }
 

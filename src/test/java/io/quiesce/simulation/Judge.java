@@ -194,10 +194,7 @@ final class Judge {
                 .filter(job -> (goesDown && !verb.equals("force-off")) || job.equals("a patch"))
                 .forEach(job ->
                         report("%s while %s still runs".formatted(goesDown ? verb : "a change", job), "%s", change));
-        // a poll makes the snapshot again if it ends only after its step has given up and deleted the first
-        if (!verb.equals("snapshot") || sent.step() == step) {
-            requireOnce(sent, node, change, verb);
-        }
+        requireOnce(sent, node, change, verb);
     }
 
     private void requireSpared(Sending sent, String node, String verb) {

@@ -158,9 +158,8 @@ final class Person {
             }
             if (tasks().contains(task)) {
                 question = read(run, task, element);
-                // a run does not go back to what the person has skipped, and one failure says that it needs a new plan
                 boolean givesUp = times > MAX_FUTILE_RETRIES
-                        && (trial.judge.isLeftOut(run) || failure(run, element).endsWith("vxvm.no-successor"))
+                        && needsNewRun(run, element)
                         && choices(question).contains("abandon");
                 // nobody presses a power button here, but the BMC works again
                 String advised = element.equals("Task_SwitchOnByHand")
@@ -175,6 +174,16 @@ final class Person {
         } else {
             answer(question, element, move.get().equals(INSIST) ? choices.get(0) : move.get());
         }
+    }
+
+    /**
+     * A run does not go back to what the person has skipped. Nor does a Veritas run repeat a phase that a failover or a
+     * reboot by others has undone.
+     */
+    private boolean needsNewRun(String run, String element) {
+        return trial.judge.isLeftOut(run)
+                || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
+                || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
     }
 
     private Optional<String> move(String key, List<String> offered) {

@@ -12,6 +12,7 @@ class SimulationSampleIT extends Simulation {
             "ovs/shutdown/Task_PowerOffNodes-3/application-starts/ovs-m1/skip",
             "hosts/seed/2",
             "ceph/reboot/Task_StopAgain-1/command-stalls/ce-1/skip/insist",
+            "ceph/reboot/Task_StopOsds-1/power-fails/ce-1",
             "vxvm/reboot/Task_LeaveCluster-1/application-starts/vb-2",
             "vcs/reboot/Task_RebootHosts-1/joins/vb-2");
 

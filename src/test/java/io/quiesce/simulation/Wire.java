@@ -44,6 +44,7 @@ final class Wire implements CommandRunner {
         STARTS_WORKLOADS
     }
 
+    private static final int KILLED = 137;
     private static final Duration STALL = Duration.ofHours(3);
     private static final Pattern JOB_PROBE =
             Pattern.compile("(?:job='?|test -d \\.quiesce/)([\\w.-]+).*", Pattern.DOTALL);
@@ -157,6 +158,10 @@ final class Wire implements CommandRunner {
             return isPower
                     ? new NotStarted(Reason.UNREACHABLE, "the BMC does not answer")
                     : results.computeIfAbsent(command.id(), id -> ScriptedCluster.exits(1, "Input/output error"));
+        }
+        if (command.id().contains(".volumes-") && armed.remove(Mishap.STALLS)) {
+            // this command runs under a timeout of its own, which kills it
+            return results.computeIfAbsent(command.id(), id -> ScriptedCluster.exits(KILLED, "Killed"));
         }
         if (!isPower && armed.remove(Mishap.STALLS)) {
             jobs.put(

@@ -43,7 +43,7 @@ public final class RebootVeto {
                 : veto(
                         GAB_PORTS_OPEN,
                         target,
-                        "its GAB ports are not all closed (open: %s), so another node may panic"
+                        "its GAB ports are not all closed (open: %s), so another node may panic. If it has booted meanwhile, skip this: the run then brings it back"
                                 .formatted(String.join(", ", open)));
     }
 
