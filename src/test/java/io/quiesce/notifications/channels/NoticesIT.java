@@ -338,9 +338,9 @@ class NoticesIT {
         String report = "/power-failure?cluster=test-ovs";
         String run = runOf(post("ups", "powersupply", report));
         // only a report after a pause raises the alarm again
-        jdbc.sql("update power_failure_run set reported_at = dateadd('MINUTE', -1, reported_at)")
+        jdbc.sql("update power_failure_run set reported_at = reported_at - interval '1' minute")
                 .update();
-        jdbc.sql("update power_failure set failed_at = dateadd('MINUTE', -2, failed_at)")
+        jdbc.sql("update power_failure set failed_at = failed_at - interval '2' minute")
                 .update();
         assertThat(post("ups", "powersupply", report).body()).contains(run);
         await().atMost(PATIENCE).until(() -> alarms().size() >= 2);
