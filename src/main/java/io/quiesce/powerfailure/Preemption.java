@@ -169,7 +169,7 @@ final class Preemption {
         }
     }
 
-    /** Returns false if the question does not take this answer. The run is aborted then. */
+    /** Returns false if the question stays open because it does not take this answer. The run is aborted then. */
     private boolean answers(OpenTask task, String choice, Yielding each) {
         try {
             waiting.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));
@@ -177,7 +177,8 @@ final class Preemption {
         } catch (RuntimeException problem) {
             Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
             log.info("the run {} does not take the answer {}: {}", task.asker(), choice, refusal.getMessage());
-            return false;
+            // a person or another engine may have answered first
+            return runs.tasksOf(each.run()).stream().noneMatch(open -> open.id().equals(task.id()));
         }
     }
 
