@@ -10,6 +10,7 @@ import io.quiesce.execution.SentChanges;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepServices;
 import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.transcript.Origin;
 import io.quiesce.transcript.Transcript;
@@ -17,6 +18,7 @@ import io.quiesce.transcript.TranscriptsInMemory;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -55,7 +57,7 @@ public final class StepTries {
     }
 
     public OpenChanges openChanges() {
-        return new OpenChanges(jdbc, transcript, Clock.systemUTC());
+        return new OpenChanges(jdbc, transcript, Clock.systemUTC(), new Inventory(List.of()));
     }
 
     /** A round of the try with this name, for all nodes. */

@@ -2,6 +2,9 @@ package io.quiesce.execution.changes;
 
 import io.quiesce.basics.Sha256;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.inventory.Application;
+import io.quiesce.inventory.Cluster;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.plan.OpenChange;
 import io.quiesce.plan.Remedy;
 import io.quiesce.transcript.NeededRuns;
@@ -16,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -45,12 +49,14 @@ public final class OpenChanges implements NeededRuns {
     private final JdbcClient jdbc;
     private final Transcript transcript;
     private final Clock clock;
+    private final Inventory inventory;
 
-    public OpenChanges(JdbcClient jdbc, Transcript transcript, Clock clock) {
+    public OpenChanges(JdbcClient jdbc, Transcript transcript, Clock clock, Inventory inventory) {
         this.jdbc = jdbc;
         this.transcript = transcript;
         // the column would round a finer time up
         this.clock = Clock.tick(clock, Duration.ofMillis(1));
+        this.inventory = inventory;
     }
 
     /** An open change, and the last run that has made it. */
@@ -113,14 +119,31 @@ public final class OpenChanges implements NeededRuns {
                 .toList();
     }
 
-    /** Like {@link #of}, with their runs. A change that several runs have made is listed once. */
+    /**
+     * Like {@link #of}, with their runs. A change that several runs have made is listed once. One whose node or application is not in the inventory is hidden but kept, because the inventory may be wrong only for a moment.
+     */
     public List<Entry> entries(String cluster) {
         String sql =
                 "select * from open_change where cluster = ? and closed_at is null order by opened_at desc, node, name";
         Set<List<String>> seen = new HashSet<>();
+        Optional<Cluster> known = inventory.cluster(cluster);
         return jdbc.sql(sql).param(cluster).query(OpenChanges::read).list().stream()
+                .filter(entry -> known.map(now -> isIn(now, entry.change)).orElse(true))
                 .filter(entry -> seen.add(List.of(entry.change.node(), entry.change.kind(), entry.change.name())))
                 .toList();
+    }
+
+    private static boolean isIn(Cluster cluster, OpenChange change) {
+        return change.node().isEmpty()
+                || (cluster.node(change.node()).isPresent()
+                        && (!change.is(OpenChange.APPLICATION)
+                                || applicationOf(cluster, change).isPresent()));
+    }
+
+    public static Optional<Application> applicationOf(Cluster cluster, OpenChange change) {
+        return cluster.applications().stream()
+                .filter(application -> application.name().equals(change.name()) && application.mayRunOn(change.node()))
+                .findFirst();
     }
 
     /** A run with an open change is never removed. */

@@ -6,7 +6,6 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.hosts.Applications;
 import io.quiesce.hosts.RunningJob;
-import io.quiesce.inventory.Application;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.plan.Finding;
@@ -35,10 +34,8 @@ public final class OpenChangeProbe {
         this.applications = applications;
     }
 
-    /** Also closes the changes of nodes and applications that the inventory has lost, which nobody could ever probe. */
     public void refresh(StepContext context, Collection<String> answering) {
         Cluster cluster = context.cluster();
-        changes.closeIf(context, change -> isGone(cluster, change));
         closeUndone(
                 context,
                 changes.on(cluster.name(), answering).stream()
@@ -123,23 +120,10 @@ public final class OpenChangeProbe {
         if (change.isRunningCommand()) {
             return RunningJob.runs(target, change.name(), context.runner()).equals(new Reading.Read<>(false));
         }
-        return applicationOf(context.cluster(), change)
+        return OpenChanges.applicationOf(context.cluster(), change)
                 .flatMap(application -> new Applications(context.runner())
                         .runs(target, application)
                         .asOptional())
                 .orElse(false);
-    }
-
-    private static boolean isGone(Cluster cluster, OpenChange change) {
-        return !change.node().isEmpty()
-                && (cluster.node(change.node()).isEmpty()
-                        || (change.is(OpenChange.APPLICATION)
-                                && applicationOf(cluster, change).isEmpty()));
-    }
-
-    private static Optional<Application> applicationOf(Cluster cluster, OpenChange change) {
-        return cluster.applications().stream()
-                .filter(application -> application.name().equals(change.name()) && application.mayRunOn(change.node()))
-                .findFirst();
     }
 }

@@ -6,6 +6,7 @@ import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.ServicesForSteps;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.PlansInMemory;
 import io.quiesce.runbooks.files.ScriptFiles;
@@ -80,7 +81,7 @@ final class CommandsInMemory {
         HeldActs held = new HeldActs(jdbc, transcript);
         CommandRetries retries = new CommandRetries(values, held, decisions);
         CommandOrder order = CommandOrderReader.read(context, PlanFixtures.whole(PlanFixtures.TEST_OVS), placeholders);
-        DrawnChanges changes = new DrawnChanges(new OpenChanges(jdbc, transcript, clock));
+        DrawnChanges changes = new DrawnChanges(new OpenChanges(jdbc, transcript, clock, new Inventory(List.of())));
         return new CommandTurns(values, retries, changes).next(context, order, scripts(context));
     }
 

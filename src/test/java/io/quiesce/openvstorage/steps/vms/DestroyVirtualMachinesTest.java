@@ -10,6 +10,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.execution.api.StepServices;
 import io.quiesce.execution.changes.OpenChanges;
+import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
 import io.quiesce.lease.Plans;
 import io.quiesce.lease.PlansInMemory;
@@ -60,7 +61,8 @@ class DestroyVirtualMachinesTest {
     private final OpenChanges openChanges = new OpenChanges(
             jdbc,
             TranscriptsInMemory.transcript(jdbc, new DataSourceTransactionManager(database), Clock.systemUTC()),
-            Clock.systemUTC());
+            Clock.systemUTC(),
+            new Inventory(List.of()));
     private final ScriptedCommandRunner nodes = new ScriptedCommandRunner();
 
     @BeforeEach
