@@ -43,7 +43,9 @@ final class NodeProbes {
         List<Target> targets = shutdowns.clustersOf(name).stream()
                 .flatMap(cluster -> nodes.of(cluster, backendToo).stream())
                 .toList();
-        return nodes.areAll(targets, test, runner(run.orElse(NO_RUN), person));
+        return nodes.ifAllSilent(targets, runner(run.orElse(NO_RUN), person))
+                .filter(seen -> seen.stream().allMatch(test))
+                .isPresent();
     }
 
     /** Asks the BMCs of these nodes in turn, until one reports no power state. Returns empty if they all do. */

@@ -2,20 +2,27 @@ package io.quiesce.steps.hosts;
 
 import io.quiesce.command.CommandRunner;
 import io.quiesce.command.Target;
+import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Node;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.NodeSelector.NodeSelection;
 import io.quiesce.inventory.Role;
+import io.quiesce.lease.Leases;
+import io.quiesce.lease.Plans;
+import io.quiesce.plan.Finding;
+import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.Sighting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -28,11 +35,15 @@ public final class ShutdownNodes {
     private final Originals originals;
     private final RunbookVersions versions;
     private final PresenceProbe presence;
+    private final Leases leases;
+    private final Plans plans;
 
-    ShutdownNodes(Originals originals, RunbookVersions versions, PresenceProbe presence) {
+    ShutdownNodes(Originals originals, RunbookVersions versions, PresenceProbe presence, Leases leases, Plans plans) {
         this.originals = originals;
         this.versions = versions;
         this.presence = presence;
+        this.leases = leases;
+        this.plans = plans;
     }
 
     /** Returns none if the stack has no shutdown. Other nodes, such as clients, stay on. */
@@ -58,12 +69,48 @@ public final class ShutdownNodes {
     }
 
     /**
-     * Whether there are nodes, and all pass the test. Probes one node first, so that a running cluster is not kept
-     * waiting.
+     * Lets a shutdown that was broken off be finished: leaves out the nodes that block its first plan and are proved to be off.
+     *
+     * @return whether any node was left out, so that the checks must be repeated
      */
-    public boolean areAll(List<Target> nodes, Predicate<Sighting> test, CommandRunner runner) {
-        Predicate<List<Target>> pass = some ->
-                some.isEmpty() || presence.ask(some, runner).values().stream().allMatch(test);
-        return !nodes.isEmpty() && pass.test(nodes.subList(0, 1)) && pass.test(nodes.subList(1, nodes.size()));
+    public boolean leaveOutWhatIsOff(StepContext context, List<Finding> findings) {
+        RunScope scope = RunScope.of(context);
+        List<String> silent = findings.stream()
+                .filter(finding -> finding.severity() == FindingSeverity.BLOCKS
+                        && HostCode.NO_ANSWER.id().equals(finding.code()))
+                .map(Finding::subject)
+                .toList();
+        if (silent.isEmpty()
+                || !scope.lease().runbook().equals(scope.cluster().stack().shutdownRunbook())
+                || plans.of(context.runId()).isPresent()) {
+            return false;
+        }
+        Set<String> names = new TreeSet<>(scope.leaveOut().names());
+        presence.ask(scope.targets(silent), context.runner()).forEach((target, seen) -> {
+            if (seen.isProvedOff()) {
+                names.add(target.node());
+            }
+        });
+        if (names.equals(scope.leaveOut().names())
+                || names.containsAll(scope.cluster().nodeNames())) {
+            return false;
+        }
+        leases.leaveOut(scope.lease(), names);
+        return true;
+    }
+
+    /**
+     * Returns the state of each node if none of them answers, and otherwise nothing. Probes one node first, so that a running cluster is not kept waiting.
+     */
+    public Optional<List<Sighting>> ifAllSilent(List<Target> nodes, CommandRunner runner) {
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Sighting> seen =
+                new ArrayList<>(presence.ask(nodes.subList(0, 1), runner).values());
+        if (nodes.size() > 1 && !seen.get(0).answers()) {
+            seen.addAll(presence.ask(nodes.subList(1, nodes.size()), runner).values());
+        }
+        return Optional.of(seen).filter(all -> all.stream().noneMatch(Sighting::answers));
     }
 }

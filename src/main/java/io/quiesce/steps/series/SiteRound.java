@@ -95,16 +95,18 @@ final class SiteRound {
 
     /** Ends a turn without a run if its cluster is off, or with go-on if it is silent. Returns whether it has. */
     boolean endsWithoutRun(StepContext context, TurnProgress turn) {
-        if (!turns.areAll(context, turn.turn(), seen -> !seen.answers())) {
+        Optional<List<Sighting>> silent = turns.ifAllSilent(context, turn.turn());
+        if (silent.isEmpty()) {
             return false;
         }
-        if (turns.areAll(context, turn.turn(), Sighting::isProvedOff)) {
+        if (SiteTurns.areOff(silent.get())) {
             context.note(turn.name() + " is off already, and counts as done.");
             store.finish(context.runId(), turn.name());
             return true;
         }
-        boolean isLeftOut =
-                battery.goesOn(context.runId()) && turns.areAll(context, turn.turn(), seen -> !seen.answers());
+        // a live node may miss one probe
+        boolean isLeftOut = battery.goesOn(context.runId())
+                && turns.ifAllSilent(context, turn.turn()).isPresent();
         if (isLeftOut && store.skip(context.runId(), turn, Starter.QUIESCE)) {
             record(context, turn, "leave-out", SILENT);
         }

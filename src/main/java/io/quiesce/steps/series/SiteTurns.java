@@ -32,7 +32,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
 /** Lists the clusters of a site as the turns of a series, and prepares their plans for the site's approver. */
@@ -106,7 +105,7 @@ final class SiteTurns {
         if (isBusy || battery.goesOn(context.runId())) {
             return Optional.of(Finding.informs(turn.name(), SiteCode.PLANNED_LATE));
         }
-        return areAll(context, turn, Sighting::isProvedOff)
+        return ifAllSilent(context, turn).filter(SiteTurns::areOff).isPresent()
                 ? Optional.of(Finding.informs(turn.name(), SiteCode.OFF_ALREADY))
                 : Optional.empty();
     }
@@ -126,14 +125,17 @@ final class SiteTurns {
                 .isPresent();
     }
 
-    /** Whether the turn is a shutdown, and all nodes that it would power off pass the test. */
-    boolean areAll(StepContext context, Turn turn, Predicate<Sighting> test) {
+    static boolean areOff(List<Sighting> nodes) {
+        return nodes.stream().allMatch(Sighting::isProvedOff);
+    }
+
+    /** Returns the state of the nodes that the turn would power off, if it is a shutdown and none of them answers. */
+    Optional<List<Sighting>> ifAllSilent(StepContext context, Turn turn) {
         boolean backendToo = "true".equals(context.lease().settings().get("powerOffBackend"));
         return inventory
                 .cluster(turn.name())
                 .filter(cluster -> cluster.stack().shutdownRunbook().equals(turn.runbook("")))
-                .filter(cluster -> nodes.areAll(nodes.of(cluster, backendToo), test, context.runner()))
-                .isPresent();
+                .flatMap(cluster -> nodes.ifAllSilent(nodes.of(cluster, backendToo), context.runner()));
     }
 
     private Optional<Finding> whyNot(Cluster cluster, String runbook, Lease lease) {

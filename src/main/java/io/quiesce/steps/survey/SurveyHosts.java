@@ -10,6 +10,7 @@ import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.deploy.DeployedDiagram.Drawn;
 import io.quiesce.steps.hosts.BatteryPlans;
 import io.quiesce.steps.hosts.HostCheck;
+import io.quiesce.steps.hosts.ShutdownNodes;
 import io.quiesce.steps.plan.ApprovedPlan;
 import io.quiesce.steps.plan.PlanSurvey;
 import io.quiesce.steps.plan.ShownPlan;
@@ -44,12 +45,19 @@ final class SurveyHosts implements PlanSurvey {
     private final ApprovedPlan plans;
     private final HostCheck hosts;
     private final BatteryPlans battery;
+    private final ShutdownNodes shutdowns;
 
-    SurveyHosts(DeployedDiagram diagrams, ApprovedPlan plans, HostCheck hosts, BatteryPlans battery) {
+    SurveyHosts(
+            DeployedDiagram diagrams,
+            ApprovedPlan plans,
+            HostCheck hosts,
+            BatteryPlans battery,
+            ShutdownNodes shutdowns) {
         this.diagrams = diagrams;
         this.plans = plans;
         this.hosts = hosts;
         this.battery = battery;
+        this.shutdowns = shutdowns;
     }
 
     @Override
@@ -65,9 +73,12 @@ final class SurveyHosts implements PlanSurvey {
         Drawn drawn = diagrams.of(runId);
         boolean mayBeOff = mayBeOff(context);
         List<Finding> findings = hosts.ofAllNodes(context, mayBeOff);
+        if (shutdowns.leaveOutWhatIsOff(context, findings)) {
+            findings = hosts.ofAllNodes(context, mayBeOff);
+        }
         SurveyedDiagram surveyed = new SurveyedDiagram(scope.cluster().name(), mayBeOff, findings);
         String title = "%s, %s".formatted(drawn.name(), surveyed.cluster());
-        ShownPlan shown = plans.keep(runId, surveyed, this, PlanView.of(scope.lease(), title, List.of(), findings));
+        ShownPlan shown = plans.keep(runId, surveyed, this, PlanView.of(context.lease(), title, List.of(), findings));
         return Outcome.done(Map.of("planHash", shown.hash()), Map.of("planView", shown.view()));
     }
 

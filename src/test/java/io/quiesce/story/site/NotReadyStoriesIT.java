@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.ShownFindings;
 import io.quiesce.steps.hosts.BatteryCode;
+import io.quiesce.steps.hosts.HostCode;
 import io.quiesce.steps.series.SiteCode;
+import io.quiesce.steps.support.LeaveOutCode;
 import io.quiesce.story.Fault;
 import io.quiesce.story.ScriptedCeph;
 import io.quiesce.story.StoryRun;
@@ -143,6 +145,19 @@ class NotReadyStoriesIT extends BatteryStory {
                 .contains("It is not known to be off.");
         assertThat(hosts.ceph.off()).isEqualTo(ScriptedCeph.SERVERS);
         start("site-restart").findings().assertHas(BatteryCode.SKIPPED, site.id());
+    }
+
+    @Test
+    void aHostThatIsProvedOffIsAWarningAndASilentOneBlocks() {
+        hosts.apps.cutPower("db-2");
+        hosts.ceph.fault("ce-2", Fault.UNREACHABLE);
+
+        StoryRun halfOff = startOn("hosts", "hosts-shutdown", Map.of());
+
+        halfOff.findings().assertHas(LeaveOutCode.NODE_OFF, ShownFindings.ANY);
+        halfOff.approve().endsAt("End_HostsAreOff");
+        assertThat(hosts.apps.off()).containsExactly("db-1", "db-2");
+        startOn("ceph", "ceph-shutdown", Map.of()).findings().assertHas(HostCode.NO_ANSWER, ShownFindings.ANY);
     }
 
     @Test
