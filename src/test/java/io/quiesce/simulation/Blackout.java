@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The power failures of one case. Nobody is there while the power is out, and afterwards the person comes back. */
 final class Blackout {
@@ -108,7 +109,7 @@ final class Blackout {
     }
 
     /** Lets the battery run down, judges what Quiesce has reached, and brings the power back. */
-    void rideOut(boolean wasAborted) {
+    void rideOut(BooleanSupplier wasAborted) {
         Instant empty = since.orElseThrow().plus(BATTERY);
         stage.time.runUntil(() -> {
             poll();
@@ -118,7 +119,7 @@ final class Blackout {
                     || stage.clock.instant().isAfter(empty);
         });
         if (isOn()) {
-            if (isApproved && !wasAborted) {
+            if (isApproved && !wasAborted.getAsBoolean()) {
                 judge();
             }
             isRestarting = false;

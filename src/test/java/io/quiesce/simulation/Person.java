@@ -35,7 +35,7 @@ final class Person {
     /** Retries, or starts the exercise once more, although nothing is repaired. */
     static final String INSIST = "insist";
 
-    private static final int MAX_STOPS = 30;
+    private static final int MAX_STOPS = 50;
     private static final int MAX_FUTILE_RETRIES = 2;
     private static final int MAX_ADVISED_RUNS = 8;
     private static final Duration HOURS = Duration.ofHours(5);
@@ -100,7 +100,7 @@ final class Person {
 
     /** Afterwards the person looks first at the run that the power failure has started. */
     private void stayAway() {
-        trial.blackout.rideOut(hasAborted);
+        trial.blackout.rideOut(() -> hasAborted);
         stage.column("select root_id from power_failure_run order by failed_at, replaced_runs").stream()
                 .reduce((earlier, later) -> later)
                 .ifPresent(started::push);
@@ -178,11 +178,13 @@ final class Person {
 
     /**
      * A run does not go back to what the person has skipped. Nor does a Veritas run repeat a phase that a failover or a
-     * reboot by others has undone.
+     * reboot by others has undone. Nor does the shutdown of a site switch a node on that a half-done turn has left off.
      */
     private boolean needsNewRun(String run, String element) {
         return trial.judge.isLeftOut(run)
                 || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
+                || (trial.played.subject() == Subject.SITE
+                        && failure(run, element).matches(".* (series.child-not-done|openvstorage.volumes-stuck)"))
                 || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
     }
 
