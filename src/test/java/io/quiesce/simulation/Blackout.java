@@ -82,7 +82,8 @@ final class Blackout {
     void stepBegins() {
         if (isOn()) {
             trial.world.model.nodes().stream()
-                    .filter(node -> !trial.world.isUp(node) || trial.wire.isPatching(node))
+                    .filter(node ->
+                            !trial.world.isUp(node) || trial.wire.isPatching(node) || node.equals(trial.renamed))
                     .forEach(absent::add);
         }
     }

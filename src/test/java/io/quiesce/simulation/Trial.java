@@ -33,6 +33,9 @@ final class Trial {
     final List<Violation> violations = new CopyOnWriteArrayList<>();
     final List<Moment> moments = new ArrayList<>();
 
+    /** The node that the inventory calls otherwise. No scripted host answers to that name. */
+    volatile String renamed = "";
+
     private final Stage stage;
     private final Instant begun;
     private final List<String> story = new CopyOnWriteArrayList<>();
@@ -238,7 +241,11 @@ final class Trial {
 
     void renameInInventory(String node) {
         stage.saveInventory(node);
-        world.atRepair(() -> stage.saveInventory(""));
+        renamed = node;
+        world.atRepair(() -> {
+            stage.saveInventory("");
+            renamed = "";
+        });
     }
 
     // The story

@@ -119,7 +119,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         hosts.fault("db-1", Fault.CLOCK_SKEW);
         start(SHUTDOWN, PLAN_ONLY).endsAt("PlanHasWarnings");
 
-        hosts.cutPower("db-2");
+        hosts.fault("db-2", Fault.UNREACHABLE);
         StoryRun blocked = start(SHUTDOWN, PLAN_ONLY);
 
         blocked.endsAt("PlanBlocked");
@@ -308,7 +308,7 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
         assertThat(notifications()).as("only the refused restart").isEqualTo(before + 1);
         Readiness ready = fire();
 
-        hosts.cutPower("db-2");
+        hosts.fault("db-2", Fault.UNREACHABLE);
         fire();
         Readiness blocked = fire();
 
