@@ -23,6 +23,10 @@ final class SecretForms {
             forms.add(json(value, one -> "<>&='".indexOf(one) >= 0, escape));
         }
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
+        forms.add(value.replace(' ', '+'));
+        // the mask looks for this form in the decoded text
+        forms.add(new PercentDecoded(value).text());
+        // a value with few other characters than quotes and plus signs is too short once it is decoded
         forms.add(percentEncoded(bytes, "-._~"));
         forms.add(percentEncoded(bytes, "-._~/"));
         for (int offset = 0; offset < 3; offset++) {

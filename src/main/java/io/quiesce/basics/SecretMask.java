@@ -4,12 +4,13 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Replaces secrets in text by {@value #MASKED}. Thread-safe.
  *
  * <p>White space, quotes and backslashes are ignored in both secret and text. So a secret is found when it is wrapped
- * over lines, or quoted for JSON or a shell any number of times. The text keeps its line breaks.
+ * over lines, or quoted for JSON or a shell any number of times. Any of its characters may be percent-encoded. The text keeps its line breaks.
  */
 public final class SecretMask {
 
@@ -25,6 +26,8 @@ public final class SecretMask {
     /** Four times the longest secret, to allow for its encoding. */
     private static final int MAX_LENGTH_AT_CUT = 64 * 1024;
 
+    private static final int PIECE = 4 * MAX_LENGTH_AT_CUT;
+    private static final Pattern CUT_ESCAPE = Pattern.compile("%\\p{XDigit}?\\z");
     private static final int MIN_LENGTH_AT_CUT = 3;
     private static final int BITS_PER_CHARACTER = 10;
 
@@ -62,25 +65,58 @@ public final class SecretMask {
     }
 
     public String hide(String text) {
-        return replaced(text, find(text));
+        return replaced(text, findInAnyMix(text));
     }
 
     /** For a text whose end is missing: also hides the beginning of a secret at its end. */
     public String hideInCut(String text) {
-        BitSet hidden = find(text);
+        BitSet hidden = findInAnyMix(text);
+        if (!forms.isEmpty()) {
+            int offset = Math.max(0, text.length() - MAX_LENGTH_AT_CUT);
+            String tail = text.substring(offset);
+            hidden.set(offset + beginningAtEnd(tail), text.length());
+            PercentDecoded decoded = new PercentDecoded(CUT_ESCAPE.matcher(tail).replaceFirst(""));
+            int from = beginningAtEnd(decoded.text());
+            if (tail.contains("%") && from < decoded.text().length()) {
+                hidden.set(offset + decoded.startOf(from), text.length());
+            }
+        }
+        return replaced(text, hidden);
+    }
+
+    /** Returns where the beginning of a secret stands at the end of the text; its length if there is none. */
+    private int beginningAtEnd(String text) {
         int longest = 0;
-        String bare = forms.isEmpty() ? "" : bare(text.substring(Math.max(0, text.length() - MAX_LENGTH_AT_CUT)));
+        String bare = bare(text);
         for (Set<String> alike : forms.values()) {
             for (String form : alike) {
                 longest = Math.max(longest, overlap(bare, form));
             }
         }
+
         int from = text.length();
         while (longest > 0) {
             longest -= isIgnored(text.charAt(--from)) ? 0 : 1;
         }
-        hidden.set(from, text.length());
-        return replaced(text, hidden);
+        return from;
+    }
+
+    /** Decodes the text around its escapes piece by piece, since that takes ten times its memory. */
+    private BitSet findInAnyMix(String text) {
+        BitSet hidden = find(text);
+        for (int escape = forms.isEmpty() ? -1 : text.indexOf('%');
+                escape >= 0;
+                escape = text.indexOf('%', escape + PIECE)) {
+            int offset = Math.max(0, escape - MAX_LENGTH_AT_CUT);
+            PercentDecoded piece = new PercentDecoded(
+                    text.substring(offset, Math.min(text.length(), escape + PIECE + MAX_LENGTH_AT_CUT)));
+            BitSet found = find(piece.text());
+            for (int from = found.nextSetBit(0), end; from >= 0; from = found.nextSetBit(end)) {
+                end = found.nextClearBit(from);
+                hidden.set(offset + piece.startOf(from), offset + piece.endOf(end - 1));
+            }
+        }
+        return hidden;
     }
 
     /** Returns the length of the longest beginning of the form with which the text ends. */

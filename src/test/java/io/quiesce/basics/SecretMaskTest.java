@@ -96,4 +96,28 @@ class SecretMaskTest {
 
         assertThat(mask.hide("client.admin")).isEqualTo("client.admin");
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Tr0ub4dor!x%40%20horse%2F9",
+                "Tr0ub4dor%21x%40+horse%2F9",
+                "Tr0ub4dor%21x%40%20horse%2f9",
+                "%54r0ub4dor!x@ horse/%39",
+                "Tr0ub4dor%2521x%2540%2520horse%252F9"
+            })
+    void findsASecretInAnyMixOfPlainAndEscapedCharacters(String printed) {
+        mask.add("Tr0ub4dor!x@ horse/9");
+
+        assertThat(mask.hide("100% ?p=" + printed + "&q=%41")).isEqualTo("100% ?p=[masked]&q=%41");
+        assertThat(mask.hideInCut("?p=" + printed.substring(0, 15))).isEqualTo("?p=[masked]");
+    }
+
+    @Test
+    void findsAnEscapedSecretWithItsOwnPercentSignAnywhereInALongText() {
+        mask.add("é+50%41 off!");
+        String filler = "%20x".repeat(65_535);
+
+        assertThat(mask.hide((filler + "%c3%A9%2B50%2541+off!").repeat(3))).isEqualTo((filler + "[masked]").repeat(3));
+    }
 }
