@@ -34,6 +34,9 @@ final class ConfigFiles {
     private final List<ConfigSection> sections = new ArrayList<>();
     private int files;
 
+    /** An included file counts each time it is read. */
+    private int bytesLeft = MAX_BYTES;
+
     private ConfigFiles(Path home, ConfigFaults faults) {
         this.home = home;
         this.faults = faults;
@@ -77,6 +80,9 @@ final class ConfigFiles {
                     ? home.resolve(pattern.substring(2))
                     : home.resolve(".ssh").resolve(pattern);
             for (Path file : matches(path.toAbsolutePath(), line)) {
+                if (bytesLeft < 0) {
+                    return;
+                }
                 // one loop ends all further includes, or it would branch at every level
                 files = depth > MAX_DEPTH ? MAX_FILES + 1 : files + 1;
                 if (files > MAX_FILES) {
@@ -139,7 +145,7 @@ final class ConfigFiles {
             }
             Optional<List<String>> arguments = ConfigLine.split(parts.group(2)).filter(words -> !words.isEmpty());
             if (arguments.isPresent()) {
-                lines.add(new ConfigLine(file, number, parts.group(1), arguments.get()));
+                lines.add(new ConfigLine(file, number, parts.group(1), arguments.get()).withJumpForProxy());
             } else {
                 faults.at(file, number, parts.group(1), "a keyword and a value, with all quotes closed");
             }
@@ -151,12 +157,15 @@ final class ConfigFiles {
         // opening a pipe would wait for ever
         if (Files.isRegularFile(file)) {
             try (InputStream input = Files.newInputStream(file)) {
-                byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+                byte[] bytes = input.readNBytes(bytesLeft + 1);
+                bytesLeft -= bytes.length;
                 String text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
-                if (bytes.length <= MAX_BYTES && text.indexOf('\0') < 0) {
+                if (bytesLeft >= 0 && text.indexOf('\0') < 0) {
                     return text;
                 }
-                faults.file(file, "UTF-8 text of at most %d MiB".formatted(MAX_BYTES >> 20));
+                faults.file(
+                        file,
+                        "UTF-8 text of at most %d MiB, together with all included files".formatted(MAX_BYTES >> 20));
                 return "";
             } catch (IOException unreadable) {
                 return unreadable(file);

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A keyword and its arguments.
@@ -13,6 +15,9 @@ import java.util.Optional;
  * @param arguments at least one
  */
 record ConfigLine(Path file, int number, String keyword, List<String> arguments) {
+
+    private static final Pattern FORWARD =
+            Pattern.compile("ssh (?:-W %1$s %2$s|%2$s -W %1$s)".formatted("(?:%h|\\[%h]):%p", "(\\w[\\w.@-]*)"));
 
     String key() {
         return keyword.toLowerCase(Locale.ROOT);
@@ -24,6 +29,15 @@ record ConfigLine(Path file, int number, String keyword, List<String> arguments)
 
     boolean is(String word) {
         return value().equalsIgnoreCase(word);
+    }
+
+    /** Translates {@code ProxyCommand ssh -W %h:%p gate}, the older way to write ProxyJump. Other lines stay. */
+    ConfigLine withJumpForProxy() {
+        Matcher forward =
+                FORWARD.matcher(String.join(" ", arguments).replace(" -q ", " ").replaceFirst(" -q$", ""));
+        return key().equals("proxycommand") && forward.matches()
+                ? new ConfigLine(file, number, "ProxyJump", List.of(forward.group(forward.group(1) == null ? 2 : 1)))
+                : this;
     }
 
     /** Splits what follows a keyword, up to a comment. Returns empty if a quote is not closed. */

@@ -82,6 +82,11 @@ final class Keywords {
         if (key.equals("proxycommand")) {
             return unless(line.is("none"), "ProxyJump, since Quiesce runs no ProxyCommand");
         }
+        if (key.equals("kexalgorithms")) {
+            return unless(
+                    !value.matches("((sntrup|mlkem)[^,]*,?)+"),
+                    "also a key exchange that is not post-quantum, such as curve25519-sha256");
+        }
         if (key.equals("preferredauthentications")) {
             return unless(List.of(value.split(",")).contains("publickey"), "a list with publickey");
         }

@@ -164,6 +164,7 @@ class SshConfigTest extends InventoryFolder {
                     """
                     ProxyCommand sshpass -p secret ssh -W %h:%p gate | ProxyCommand
                     BindAddress 10.0.0.9 | BindAddress
+                    KexAlgorithms mlkem768x25519-sha256,sntrup761x25519-sha512 | KexAlgorithms
                     RevokedHostKeys /revoked | RevokedHostKeys
                     CanonicalizeHostname yes | CanonicalizeHostname
                     PubkeyAuthentication no | PubkeyAuthentication
@@ -194,6 +195,25 @@ class SshConfigTest extends InventoryFolder {
 
         assertThat(fault.path()).isEqualTo("quiesce.ssh.config");
         assertThat(fault.value()).isEqualTo("'%s' in line 2 of %s".formatted(named, folder.resolve("config")));
+    }
+
+    @Test
+    void limitsAFileTogetherWithItsIncludes() throws IOException {
+        Path config = folder.resolve("config");
+        Files.writeString(config, "Include %s\n".formatted(config) + "Compression yes\n".repeat(200_000));
+
+        assertThat(onlyFault(inventory("{ config: config }", "address: a")).toString())
+                .contains("together with all included files");
+    }
+
+    @Test
+    void takesAForwardBySshForAJump() throws IOException {
+        Files.writeString(folder.resolve("config"), "Host a\nProxyCommand ssh -q -W %h:%p ann@gate\n");
+
+        assertThat(chain(onlyNode("{ config: config }", "address: a")))
+                .singleElement()
+                .asString()
+                .contains("ann", "gate");
     }
 
     @Test
