@@ -3,6 +3,7 @@ package io.quiesce.seal.chain;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,6 +32,10 @@ public final class AuditExport implements SealedFiles, Closeable {
     private static final short SECOND_NAME = 0x7075;
 
     private static final int BLOCK_BYTES = 8_192;
+    private static final long MAX_RECORD_BYTES = 1L << 30;
+
+    /** A seal covers 1,000 events of less than 8,000 bytes each. */
+    private static final long MAX_OTHER_BYTES = 16L << 20;
 
     private final Path path;
     private final @Nullable ZipFile zip;
@@ -40,6 +47,7 @@ public final class AuditExport implements SealedFiles, Closeable {
 
     /** As {@link ChainVerifier#verify}. An archive is intact only if unpacking it gives the files that were verified. */
     public Verification verify(Set<Signer> trusted, Optional<String> expectedHash) throws IOException {
+        requireSizes();
         Verification chain = ChainVerifier.verify(this, trusted, expectedHash);
         if (zip == null || !chain.faults().isEmpty()) {
             return chain;
@@ -48,6 +56,40 @@ public final class AuditExport implements SealedFiles, Closeable {
                 .map(subject -> new SealFault(
                         SealFault.Kind.CHANGED, subject, "It unpacks otherwise than the index of the archive says."))
                 .toList());
+    }
+
+    /** A small archive can unpack to a thousand times its size. */
+    private void requireSizes() throws IOException {
+        for (ZipEntry entry : zip == null ? List.<ZipEntry>of() : Collections.list(zip.entries())) {
+            long limit = SealedFiles.runIn(entry.getName()).isPresent() ? MAX_RECORD_BYTES : MAX_OTHER_BYTES;
+            if (entry.getSize() > limit) {
+                throw new IOException("The %s has %d bytes, expected at most %d MiB."
+                        .formatted(ChainVerifier.file(entry.getName()), entry.getSize(), limit >> 20));
+            }
+        }
+    }
+
+    /** Fails beyond the size that the index gives, which Java does not enforce. */
+    private static InputStream unpacked(ZipFile archive, ZipEntry entry) throws IOException {
+        return new FilterInputStream(archive.getInputStream(entry)) {
+            private long left = entry.getSize();
+
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int bytes = super.read(buffer, offset, length);
+                left -= Math.max(bytes, 0);
+                if (left < 0) {
+                    throw new ZipException(ChainVerifier.file(entry.getName()) + " is larger than the index says");
+                }
+                return bytes;
+            }
+        };
     }
 
     /** An archive describes each file twice: in its index, which was verified, and before the data. Programs use either. */
@@ -59,7 +101,7 @@ public final class AuditExport implements SealedFiles, Closeable {
                 if (listed == null
                         || hasSecondName(found)
                         || hasSecondName(listed)
-                        || !isSame(data, index.getInputStream(listed))) {
+                        || !isSame(data, unpacked(index, listed))) {
                     return Optional.of(ChainVerifier.file(found.getName()));
                 }
                 files++;
@@ -116,7 +158,7 @@ public final class AuditExport implements SealedFiles, Closeable {
 
     @Override
     public InputStream open(String name) throws IOException {
-        return zip == null ? Files.newInputStream(path.resolve(name)) : zip.getInputStream(zip.getEntry(name));
+        return zip == null ? Files.newInputStream(path.resolve(name)) : unpacked(zip, zip.getEntry(name));
     }
 
     @Override
