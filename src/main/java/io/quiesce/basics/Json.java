@@ -1,5 +1,6 @@
 package io.quiesce.basics;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -12,6 +13,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,20 @@ public final class Json {
             return Optional.of(MAPPER.readTree(text));
         } catch (JsonProcessingException malformed) {
             return Optional.empty();
+        }
+    }
+
+    /** Returns the line and column at which a text is malformed. It quotes nothing, since the text may hold secrets. */
+    public static Optional<String> malformation(String text) {
+        try (JsonParser parser = MAPPER.createParser(text)) {
+            parser.nextToken();
+            parser.skipChildren();
+            return Optional.empty();
+        } catch (JsonProcessingException malformed) {
+            return Optional.ofNullable(malformed.getLocation())
+                    .map(at -> "line %d, column %d".formatted(at.getLineNr(), at.getColumnNr()));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
     }
 

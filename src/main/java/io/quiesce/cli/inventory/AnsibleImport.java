@@ -95,8 +95,7 @@ final class AnsibleImport {
             if (earlier != null) {
                 throw new NotPortable("it is in both %s and %s, and went to the first".formatted(earlier, group));
             }
-            String connection =
-                    variables.text("ansible_connection").orElse("ssh").replace("ansible.builtin.", "");
+            String connection = shortName(variables.text("ansible_connection").orElse("ssh"));
             if (connection.equals("local") && !ANSIBLE_ITSELF.contains(host)) {
                 throw new NotPortable("Ansible runs on it, and needs no SSH to reach it");
             }
@@ -155,6 +154,10 @@ final class AnsibleImport {
                 .ifPresent(user -> ssh.put("user", user));
         optional(host, () -> variables.text("ansible_ssh_private_key_file", "ansible_private_key_file"))
                 .ifPresent(file -> ssh.put("identity", choices.paths().apply(file)));
+        // ssh takes the first value, and Ansible puts ssh_args before its variables, and the other arguments after them
+        Map<String, Object> first =
+                new SshArguments(variables.text("ansible_ssh_args").orElse(""), choices.paths()).settings();
+        Stream.of("port", "user", "identity").filter(first::containsKey).forEach(key -> ssh.put(key, first.get(key)));
         optional(host, () -> sudo(variables)).ifPresent(sudo -> ssh.put("sudo", sudo));
         if (!ssh.containsKey("user") && !ssh.containsKey("config")) {
             omit(host, Kind.SETTING, "no user is known, so Quiesce logs in as root");
@@ -162,11 +165,15 @@ final class AnsibleImport {
         return ssh;
     }
 
+    private static String shortName(String plugin) {
+        return plugin.replaceFirst("^ansible\\.(builtin|legacy)\\.", "");
+    }
+
     private static Optional<Boolean> sudo(HostVariables variables) {
         Optional<Boolean> become = variables.flag("ansible_become");
         String method = variables.text("ansible_become_method").orElse("sudo");
         String user = variables.text("ansible_become_user").orElse("root");
-        if (become.orElse(false) && !(method.replace("ansible.builtin.", "").equals("sudo") && user.equals("root"))) {
+        if (become.orElse(false) && !(shortName(method).equals("sudo") && user.equals("root"))) {
             throw new NotPortable("ansible_become is not sudo to root");
         }
         return become;
@@ -204,6 +211,9 @@ final class AnsibleImport {
                     Kind.IGNORED_HOST,
                     "%s, but the runbooks of %s know %s; see --role".formatted(own, stack.id(), expected));
         }
+        roles.stream()
+                .filter(role -> !usual.isEmpty() && !usual.containsValue(role))
+                .forEach(role -> omit(host, Kind.UNUSED_ROLE, role));
         return roles.stream().distinct().toList();
     }
 

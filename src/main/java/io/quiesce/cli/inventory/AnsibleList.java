@@ -31,6 +31,13 @@ final class AnsibleList {
 
     /** @throws CommandFailure if the text is something else, or has no host */
     static AnsibleList parse(String text) {
+        if (text.isBlank()) {
+            throw CommandFailure.fault("The input is empty, expected the JSON of 'ansible-inventory --list'.");
+        }
+        Json.malformation(text).ifPresent(where -> {
+            throw CommandFailure.fault(
+                    "The input is not the JSON of 'ansible-inventory --list': it is broken at %s.".formatted(where));
+        });
         JsonNode root = Json.parse(text)
                 .filter(json -> json.path(META).path("hostvars").isObject() && json.has(ALL))
                 .orElseThrow(() -> CommandFailure.fault(

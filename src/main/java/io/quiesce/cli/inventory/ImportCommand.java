@@ -84,12 +84,11 @@ final class ImportCommand implements Callable<Integer> {
         Report report = new Report(
                 output.toString(), imported.clusters().size(), imported.nodes().size(), imported.omissions(), faults());
         console.line("Wrote ", output, ": ", CheckCommand.size(report.clusters(), report.nodes()), ".");
-        report.omissions()
-                .forEach(omission ->
-                        console.line(isMissingHost(omission) ? Text.bad(omission.sentence()) : omission.sentence()));
+        Omission.lines(report.omissions()).forEach(console::line);
         report.faults().forEach(fault -> console.line(Text.bad("Correct " + fault)));
         if (report.omissions().stream().anyMatch(omission -> omission.kind() == Omission.Kind.VARIABLE)) {
-            console.line(Text.faint("To keep a variable, such as the rack, name it with --fact."));
+            console.line(
+                    Text.faint("To keep a variable, such as the rack, name it with --fact. --json lists them all."));
         }
         if (imported.nodes().stream().noneMatch(node -> node.ssh().containsKey("config"))) {
             console.line(

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -293,5 +295,42 @@ class ImportCommandTest {
                             one.path("what").asText()));
         }
         return omissions;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ansible_ssh_args, 2201", "ansible_ssh_common_args, 2202"})
+    void onlySshArgsComeBeforeTheVariables(String variable, String port) {
+        piped(Map.of(
+                "ansible_connection",
+                "ansible.legacy.ssh",
+                variable,
+                "-o Port=2201 -l u2201",
+                "ansible_port",
+                "2202",
+                "ansible_user",
+                "u2202"));
+
+        assertThat(output).content().contains("port: " + port, "user: u" + port);
+    }
+
+    @Test
+    void namesUnusedRolesAndSumsUpUnusedVariables() {
+        Map<String, String> variables =
+                IntStream.range(10, 100).boxed().collect(Collectors.toMap(no -> "var" + no, no -> "x"));
+        Map<String, Object> hosts = Map.of("hosts", List.of("a"));
+        String list = Json.write(Map.of(
+                "_meta", Map.of("hostvars", Map.of("a", variables)), "all", hosts, "mons", hosts, "nfss", hosts));
+
+        Session session = Session.of(Map.of(), list, false, arguments("--cluster=all=ceph"));
+
+        assertThat(session.out()).contains("No shipped runbook uses the role: nfss (a)", "85 more");
+        assertThat(session.out().lines()).hasSizeLessThan(10);
+    }
+
+    @Test
+    void tellsEmptyInputFromBrokenJson() {
+        assertThat(Session.of(Map.of(), " ", false, arguments()).err()).contains("is empty");
+        assertThat(Session.of(Map.of(), "{\n\"all\": ]", false, arguments()).err())
+                .contains("line 2, column");
     }
 }
