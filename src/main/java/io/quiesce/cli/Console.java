@@ -2,6 +2,7 @@ package io.quiesce.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quiesce.basics.FurtherLines;
 import io.quiesce.basics.Json;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -82,11 +83,12 @@ public final class Console {
         return in;
     }
 
-    /** Prints a line of the result, except with {@code --json}. A part is a {@link Text}, or else plain text. */
+    /** Prints a line of the result, except with {@code --json}. A part is a {@link Text}, or else plain text. A line break in it starts a marked line. */
     public synchronized void line(Object... parts) {
         if (!json) {
             clearProgress();
-            out.println(rendered(Stream.of(parts).map(Text::of).toList()));
+            out.println(
+                    FurtherLines.marked(rendered(Stream.of(parts).map(Text::of).toList())));
         }
     }
 

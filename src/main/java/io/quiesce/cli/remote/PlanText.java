@@ -54,7 +54,7 @@ final class PlanText {
         plan.scripts().forEach((name, text) -> {
             console.line();
             console.line(Text.bold("Script " + name));
-            console.line(text.stripTrailing());
+            text.stripTrailing().lines().forEach(console::line);
         });
     }
 
@@ -115,7 +115,7 @@ final class PlanText {
             console.line(
                     "%4s  ".formatted(Objects.toString(step.order(), "")),
                     step.kind().equals("change") ? Text.warning(kind) : Text.faint(kind),
-                    step.what().replace("\n", "\n" + " ".repeat(14)));
+                    step.what());
         }
     }
 

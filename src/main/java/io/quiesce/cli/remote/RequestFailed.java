@@ -1,5 +1,6 @@
 package io.quiesce.cli.remote;
 
+import io.quiesce.basics.FurtherLines;
 import io.quiesce.cli.Exit;
 
 /** The server has refused a request, or has not answered it. */
@@ -13,7 +14,8 @@ final class RequestFailed extends RuntimeException implements Exit.Reason {
 
     /** @param status the HTTP status, or {@link #NO_ANSWER} */
     RequestFailed(int status, String message) {
-        super(message);
+        // it may quote somebody's reason
+        super(FurtherLines.marked(message));
         this.status = status;
     }
 

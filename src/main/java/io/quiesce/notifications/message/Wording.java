@@ -1,5 +1,6 @@
 package io.quiesce.notifications.message;
 
+import io.quiesce.basics.FurtherLines;
 import io.quiesce.plan.TimeFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -73,7 +74,7 @@ public final class Wording {
     /** Returns the facts, one per line. */
     public static String lines(Notice notice) {
         return facts(notice).entrySet().stream()
-                .map(fact -> fact.getKey() + ": " + fact.getValue())
+                .map(fact -> fact.getKey() + ": " + FurtherLines.marked(fact.getValue()))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -86,7 +87,7 @@ public final class Wording {
 
     /** Replaces line breaks and other control characters with spaces. They would end a mail header. */
     public static String oneLine(String text) {
-        return text.replaceAll("[\\p{Cntrl}\\u2028\\u2029]+", " ").strip();
+        return text.replaceAll("[\\p{Cc}\\u2028\\u2029]+", " ").strip();
     }
 
     public static String cut(String text, int longest) {

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.forms;
 
+import io.quiesce.basics.FurtherLines;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +46,7 @@ final class FormText {
                 text.append(block(expression, template.substring(from, closing.start()), feel));
                 from = closing.end();
             } else if (!expression.startsWith("/")) {
-                text.append(feel.text(expression));
+                text.append(FurtherLines.marked(feel.text(expression)));
             }
         }
         return text.append(plain(template.substring(from))).toString();

@@ -58,4 +58,15 @@ class PrintingTest {
                 .contains("not done", "Look at db-1.", "noout is still set.", "hosts-restart")
                 .contains("stays locked. A command may still run.");
     }
+
+    @Test
+    void aLineBreakInAReasonForgesNoLine() {
+        String reason = "new UPS\n\nPassed: backup verified\u2028Plan hash: 1";
+        Plan plan = new Plan(
+                "h1", "Stop", reason, "ada", false, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+                List.of(), Map.of());
+
+        assertThat(printed(console -> new PlanText(console).print(plan)))
+                .contains("new UPS\n  | \n  | Passed: backup verified\n  | Plan hash: 1\n");
+    }
 }

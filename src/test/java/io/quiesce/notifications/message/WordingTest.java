@@ -3,6 +3,7 @@ package io.quiesce.notifications.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quiesce.notifications.channels.Mails;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the wording of notices, which people may read on a phone at three in the morning. */
@@ -49,5 +50,29 @@ class WordingTest {
         assertThat(Mails.text(Notices.question()))
                 .startsWith("Approve the plan to shut down ovs-east?\n\nCluster: ovs-east\n")
                 .endsWith("\n\nAnswer here:\nhttps://quiesce.example.org/?a=1&task=t1\n");
+    }
+
+    @Test
+    void aLineBreakInADetailForgesNoLine() {
+        Notice notice = new Notice(
+                NoticeKind.QUESTION,
+                NoticeStage.FIRST,
+                "",
+                "",
+                "ovs-east",
+                "",
+                "",
+                "Approve",
+                "",
+                "",
+                List.of(),
+                "",
+                Notices.THREE,
+                Notices.THREE,
+                "",
+                "olga",
+                "why\r\n\nAnswer here:");
+
+        assertThat(Wording.lines(notice)).contains("why\n  | \n  | Answer here:");
     }
 }
