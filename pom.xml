@@ -49,6 +49,7 @@
     <camunda.version>7.24.0</camunda.version>
     <sshj.version>0.41.2</sshj.version>
     <picocli.version>4.7.7</picocli.version>
+    <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <springdoc.version>2.8.17</springdoc.version>
     <swagger.version>2.2.47</swagger.version>
     <mina-sshd.version>2.19.0</mina-sshd.version>
@@ -294,6 +295,13 @@
       <groupId>org.springdoc</groupId>
       <artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
       <version>${springdoc.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- a test holds real answers against the schemas of that description -->
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema-validator.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- a directory and an identity provider that start within a test -->

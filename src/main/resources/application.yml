@@ -4,6 +4,9 @@ server:
   # what a proxy on this machine or in a private network says of the browser's connection
   forward-headers-strategy: native
   tomcat:
+    threads:
+      # more than ordinary requests and waiting logins may take, so that power reports, aborts and answers find one
+      max: 320
     max-http-form-post-size: 1MB
     # a client that sends its whole body before it listens still gets the 413; what is skipped costs no memory
     max-swallow-size: 512MB

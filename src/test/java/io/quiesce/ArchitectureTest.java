@@ -128,6 +128,7 @@ class ArchitectureTest {
                         "io.quiesce.powerfailure..",
                         "io.quiesce.schedule..",
                         "io.quiesce.access..",
+                        "io.quiesce.refusal",
                         "io.quiesce.lease..")
                 .should()
                 .dependOnClassesThat()
@@ -216,8 +217,8 @@ class ArchitectureTest {
                 .as("notes are shown, as JSON")
                 .isEmpty();
         assertThat(sourcesWith(SENTENCE))
-                .as("who reads sentences that earlier releases wrote")
-                .isSubsetOf("ReleasedDecisions");
+                .as("who reads sentences that earlier releases wrote, or copies those of a plan into the audit log")
+                .isSubsetOf("ReleasedDecisions", "DecisionEvents");
     }
 
     /** Matches code that reads the text of a stored JSON value, or searches within one of its fields. */

@@ -56,6 +56,11 @@ class PackageRulesTest {
         return Stream.of(
                 new Knowledge("basics", List.of(), List.of(JACKSON), "every package may use it"),
                 new Knowledge(
+                        "refusal",
+                        List.of("api"),
+                        List.of("jakarta..", "org.camunda.bpm.engine.rest..", "org.springframework.http.."),
+                        "every package may refuse a request"),
+                new Knowledge(
                         "api",
                         List.of(),
                         List.of("io.swagger.v3.oas.annotations.."),
@@ -404,6 +409,7 @@ class PackageRulesTest {
         allowed.addAll(knowledge.libraries());
         if (!knowledge.of().equals("lab")) {
             allowed.add("io.quiesce.basics");
+            allowed.add("io.quiesce.refusal");
         }
         if (knowledge.ours().contains("execution") || knowledge.of().equals("execution")) {
             allowed.add("io.quiesce.database");

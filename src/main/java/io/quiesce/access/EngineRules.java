@@ -2,6 +2,7 @@ package io.quiesce.access;
 
 import io.quiesce.approval.ClusterRules;
 import io.quiesce.audit.AuditLog;
+import io.quiesce.basics.Administrators;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.AuthorizationException;
-import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.authorization.Permissions;
 import org.camunda.bpm.engine.authorization.Resources;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
@@ -92,7 +92,7 @@ public final class EngineRules extends AbstractProcessEnginePlugin {
 
     static boolean isAdministrator(Authentication person) {
         List<String> groups = Objects.requireNonNullElse(person.getGroupIds(), List.of());
-        return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
+        return Administrators.isOne(groups);
     }
 
     /** Wraps the provider through which every change passes, with or without a login, in the engine's transaction. */

@@ -1,5 +1,6 @@
 package io.quiesce.access;
 
+import io.quiesce.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -15,12 +16,12 @@ import java.util.function.LongSupplier;
  * <p>After a wrong password, the next attempt with the same login waits before its password is checked. The login is
  * never disabled, because then a stranger could shut anybody out with a few wrong passwords.
  *
- * <p>Each waiting attempt holds one of the web server's 200 threads. Their number is therefore limited, in total and
+ * <p>Each waiting attempt holds one of the web server's threads. Their number is therefore limited, in total and
  * per address. Half of the places are kept for addresses that have none, so a few guessers cannot take them all.
  */
 public final class LoginThrottle {
 
-    public static final Duration MAX_PAUSE = Duration.ofSeconds(4);
+    static final Duration MAX_PAUSE = Duration.ofSeconds(4);
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
     private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
@@ -79,7 +80,7 @@ public final class LoginThrottle {
      * @param address the client's address
      * @param password tells whether the password is right
      * @return whether the password is right
-     * @throws TooManyLogins without a check, if too many attempts are already waiting
+     * @throws RequestRefused without a check, if too many attempts are already waiting
      */
     boolean accept(String login, String address, BooleanSupplier password) {
         // a directory accepts a name in any case, and with spaces around it
@@ -105,7 +106,9 @@ public final class LoginThrottle {
         try {
             int places = ofThisAddress == 1 ? MAX_WAITING : MAX_WAITING / 2;
             if (ofThisAddress > MAX_WAITING_PER_ADDRESS || ofAll > places) {
-                throw new TooManyLogins();
+                throw new RequestRefused(
+                        RequestRefused.Kind.TOO_MANY,
+                        "Too many login attempts are waiting after wrong passwords. Your password was not checked. Try again in a few seconds.");
             }
             pause.accept(due.multipliedBy(1 + (ofThisAddress - 1) / ATTEMPTS_PER_PAUSE));
         } finally {

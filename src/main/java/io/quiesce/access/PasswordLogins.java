@@ -2,13 +2,13 @@ package io.quiesce.access;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.DirectoryRefusal;
 import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.LoginEvents.Door;
 import io.quiesce.access.directory.LoginEvents.Failure;
 import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.access.directory.OneIdentity;
 import io.quiesce.access.directory.PasswordDirectory;
+import io.quiesce.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +49,7 @@ public final class PasswordLogins {
      * Returns the user's id, which for a directory account may differ from the typed name. Empty if the name or the
      * password is wrong.
      *
-     * @throws TooManyLogins if too many attempts are waiting
-     * @throws DirectoryRefusal if the directory is not available, or its person may not log in
+     * @throws RequestRefused if too many attempts are waiting, the directory is not available, or its person may not log in
      */
     public Optional<String> logIn(Door door, String typed, String password) {
         List<String> accepted = new ArrayList<>();
@@ -58,8 +57,10 @@ public final class PasswordLogins {
             throttle.accept(typed, LoginEvents.address(), () -> check(door, typed, password)
                     .map(accepted::add)
                     .isPresent());
-        } catch (TooManyLogins busy) {
-            events.failed(door, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
+        } catch (RequestRefused busy) {
+            if (busy.kind() == RequestRefused.Kind.TOO_MANY) {
+                events.failed(door, knownAs(typed), Failure.TOO_MANY_ATTEMPTS);
+            }
             throw busy;
         }
         Optional<String> user = accepted.stream().findFirst();
@@ -87,12 +88,12 @@ public final class PasswordLogins {
             return answer.person().isPresent()
                     ? Optional.of(accounts.admit(answer.person().get()))
                     : wrong(door, answer.isKnown() ? name : knownAs(name));
-        } catch (DirectoryRefusal unavailable) {
+        } catch (RequestRefused unavailable) {
             events.failed(door, knownAs(name), Failure.DIRECTORY_UNAVAILABLE);
             throw unavailable;
         } catch (NotAdmitted refused) {
             events.failed(door, name, refused.reason());
-            throw DirectoryRefusal.of(refused);
+            throw RequestRefused.notAllowed(String.valueOf(refused.getMessage()));
         }
     }
 

@@ -3,11 +3,15 @@ package io.quiesce.access;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.LoginEvents.Door;
 import io.quiesce.access.directory.OneIdentity;
+import io.quiesce.access.tokens.Tokens;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
+import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.basics.Starter;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.engine.BadUserRequestException;
 import org.camunda.bpm.engine.authorization.Permission;
@@ -129,13 +133,32 @@ public final class PasswordRules extends AbstractProcessEnginePlugin {
         @Override
         public void createMembership(String user, String group) {
             refuseForDirectoryAccount(user, Permissions.CREATE, group);
-            super.createMembership(user, group);
+            changeMembership(user, group, true, () -> super.createMembership(user, group));
         }
 
         @Override
         public void deleteMembership(String user, String group) {
             refuseForDirectoryAccount(user, Permissions.DELETE, group);
-            super.deleteMembership(user, group);
+            changeMembership(user, group, false, () -> super.deleteMembership(user, group));
+        }
+
+        private void changeMembership(String user, String group, boolean joins, Runnable change) {
+            commandExecutor.execute(oneTransaction -> {
+                boolean changesKind = ServiceAccounts.GROUP.equals(group)
+                        && joins
+                                == oneTransaction.runWithoutAuthorization(() -> super.createUserQuery()
+                                                .userId(user)
+                                                .memberOfGroup(group)
+                                                .count()
+                                        == 0);
+                change.run();
+                if (changesKind) {
+                    String person =
+                            Objects.requireNonNullElse(oneTransaction.getAuthenticatedUserId(), Starter.QUIESCE);
+                    beans.getBean(Tokens.class).revokeAllOf(user, person);
+                }
+                return user;
+            });
         }
 
         @Override

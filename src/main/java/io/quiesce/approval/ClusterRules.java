@@ -7,6 +7,9 @@ import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /** Finds the approval rules in force. They follow the inventory file at once, so do not keep an answer. Thread-safe. */
@@ -49,6 +52,25 @@ public final class ClusterRules {
         return !defaults.groups().isEmpty()
                 || inventory.entries().approvals().values().stream()
                         .anyMatch(keys -> !keys.groups().isEmpty());
+    }
+
+    /** Words the defaults, and then what each cluster or site says for itself. */
+    public String asWritten() {
+        Stream<String> own = new TreeMap<>(inventory.entries().approvals())
+                .entrySet().stream()
+                        .filter(each -> !each.getValue().equals(ApprovalKeys.NONE))
+                        .map(each -> each.getKey() + ": " + words(each.getValue()));
+        return Stream.concat(Stream.of("by default: " + words(defaults)), own).collect(Collectors.joining("; "));
+    }
+
+    private static String words(ApprovalKeys keys) {
+        Stream<String> groups = new TreeMap<>(keys.groups()).entrySet().stream().map(each -> "%s by %s"
+                .formatted(
+                        each.getKey().key(),
+                        each.getValue().isEmpty() ? "any group" : String.join(" or ", each.getValue())));
+        Stream<String> secondPerson =
+                keys.secondPerson().map(isOn -> isOn ? "a second person" : "no second person").stream();
+        return Stream.concat(secondPerson, groups).collect(Collectors.joining(", "));
     }
 
     private ApprovalRules ofCluster(String name, Inventory.Entries now) {

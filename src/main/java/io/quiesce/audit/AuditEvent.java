@@ -74,4 +74,11 @@ public record AuditEvent(
         }
         return new AuditEvent(kind, person, secondPerson, cluster, node, runId, runbook, comment, forced, text, more);
     }
+
+    /** Adds a detail that long details cannot crowd out. */
+    AuditEvent withFirst(String name, String value) {
+        Map<String, String> more = new LinkedHashMap<>(Map.of(name, value));
+        more.putAll(details);
+        return new AuditEvent(kind, person, secondPerson, cluster, node, runId, runbook, comment, forced, text, more);
+    }
 }

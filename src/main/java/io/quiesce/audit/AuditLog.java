@@ -19,12 +19,18 @@ import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /** Records events, and hands each to the {@link SiemLog} once it is committed. Takes no lock. Thread-safe. */
 @Component
 public final class AuditLog {
 
     private static final Logger log = LoggerFactory.getLogger(AuditLog.class);
+
+    private static final String TOKEN = "quiesce.acting-token";
+
+    private record ActingToken(String id, String name) {}
 
     private final AuditRows rows;
     private final TransactionTemplate atOnce;
@@ -41,9 +47,25 @@ public final class AuditLog {
         this.clock = clock;
     }
 
+    /** Adds this token to each event that the current request causes from now on. */
+    public static void nameToken(String id, String name) {
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        if (request != null) {
+            request.setAttribute(TOKEN, new ActingToken(id, name), RequestAttributes.SCOPE_REQUEST);
+        }
+    }
+
+    private static AuditEvent withToken(AuditEvent event) {
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        return request != null
+                        && request.getAttribute(TOKEN, RequestAttributes.SCOPE_REQUEST) instanceof ActingToken token
+                ? event.withFirst("byTokenName", token.name()).withFirst("byToken", token.id())
+                : event;
+    }
+
     /** Records an event in the caller's transaction, if there is one. So it is stored only if it takes effect. */
     public void record(AuditEvent event) {
-        AuditEntry entry = rows.insert(clock.instant(), event, false);
+        AuditEntry entry = rows.insert(clock.instant(), withToken(event), false);
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             siem.write(entry.jsonLine());
             return;
@@ -59,12 +81,16 @@ public final class AuditLog {
     /**
      * Records a login or a refusal in a transaction of its own, and folds {@link Repeats}. If the database fails, the
      * event is recorded later, as a repeat: people must be able to log in when its disk is full.
+     *
+     * @return false if the event is only counted, as a repeat
      */
-    public void recordAtOnce(AuditEvent given) {
-        AuditEvent event = AuditRows.fit(given);
-        if (repeats.isNew(event, clock.instant()) && !commit(event)) {
+    public boolean recordAtOnce(AuditEvent given) {
+        AuditEvent event = AuditRows.fit(withToken(given));
+        boolean isNew = repeats.isNew(event, clock.instant());
+        if (isNew && !commit(event)) {
             repeats.countUnrecorded(event, clock.instant());
         }
+        return isNew;
     }
 
     /** Whether a person has lately caused so many events of a kind that no other table should list each of them. */

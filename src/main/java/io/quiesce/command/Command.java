@@ -32,12 +32,23 @@ public record Command(
         boolean hostLocale,
         Optional<ScriptCall> script,
         boolean byUser,
-        CommandSecrets secrets) {
+        CommandSecrets secrets,
+        Purpose purpose) {
 
     /** Where a node keeps the directory of each act, relative to the home of the login user. */
     public static final String JOB_FOLDER = ".quiesce/";
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,200}");
+
+    /**
+     * What an act is for, as the audit log words it.
+     *
+     * @param text such as "Stop the virtual machine web01"; empty if it is not stated
+     * @param isPoll whether a wait repeats the act to read a state. It writes only Quiesce's own snapshots or files
+     */
+    public record Purpose(String text, boolean isPoll) {
+        static final Purpose UNSTATED = new Purpose("", false);
+    }
 
     /** How a command is run on its node. */
     public enum Kind {
@@ -87,7 +98,7 @@ public record Command(
 
     /** A command that runs with {@code LC_ALL=C}, so that its output can be parsed. */
     public Command(String id, String line, String input, Kind kind, Duration deadline) {
-        this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE);
+        this(id, line, input, kind, deadline, false, Optional.empty(), false, CommandSecrets.NONE, Purpose.UNSTATED);
     }
 
     public static Command read(String id, String line, Duration deadline) {
@@ -112,31 +123,43 @@ public record Command(
 
     /** The same command, given this text on standard input. */
     public Command withInput(String text) {
-        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets);
+        return new Command(id, line, text, kind, deadline, hostLocale, script, byUser, secrets, purpose);
     }
 
     /** The same command under another id. */
     public Command withId(String otherId) {
-        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets);
+        return new Command(otherId, line, input, kind, deadline, hostLocale, script, byUser, secrets, purpose);
     }
 
     /** The same command, with the script that its first word names. */
     public Command withScript(ScriptCall call) {
-        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets);
+        return new Command(id, line, input, kind, deadline, hostLocale, Optional.of(call), byUser, secrets, purpose);
     }
 
     /** Like {@link #fromUser}, and in the node's own locale: for a line whose output is not parsed. */
     public Command inHostLocale() {
-        return new Command(id, line, input, kind, deadline, true, script, true, secrets);
+        return new Command(id, line, input, kind, deadline, true, script, true, secrets, purpose);
     }
 
     /** The same command, as a line that a user wrote. */
     public Command fromUser() {
-        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets);
+        return new Command(id, line, input, kind, deadline, hostLocale, script, true, secrets, purpose);
+    }
+
+    /** The same command, with the words by which people know the change. */
+    public Command describedAs(String text) {
+        return new Command(
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false));
+    }
+
+    /** Like {@link #describedAs}, for an act that is a {@linkplain Purpose#isPoll poll}. */
+    public Command describedAsPoll(String text) {
+        return new Command(
+                id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true));
     }
 
     public Command withSecrets(CommandSecrets given) {
-        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given);
+        return new Command(id, line, input, kind, deadline, hostLocale, script, byUser, given, purpose);
     }
 
     /** A read that exits 0 if the launch of this act has reached its node, and 1 if it has not. */

@@ -53,7 +53,8 @@ public final class ScriptDelivery {
                         command.hostLocale(),
                         Optional.empty(),
                         command.byUser(),
-                        command.secrets()))
+                        command.secrets(),
+                        command.purpose()))
                 .orElse(command);
     }
 

@@ -60,11 +60,13 @@ public final class Applications {
     }
 
     public static Command halt(Application application) {
-        return change("application-halt", application, application.halt());
+        return change("application-halt", application, application.halt())
+                .describedAs("Halt the application " + application.name());
     }
 
     public static Command start(Application application) {
-        return change("application-start", application, application.start());
+        return change("application-start", application, application.start())
+                .describedAs("Start the application " + application.name());
     }
 
     private static Command change(String verb, Application application, String line) {

@@ -71,9 +71,10 @@ public final class Patch {
      */
     public static Command command(String line, List<String> packages, Duration timeout) {
         Duration poll = Collections.min(List.of(timeout, POLL));
-        return line.equals(RebootSettings.AUTO)
+        Command patch = line.equals(RebootSettings.AUTO)
                 ? Command.act("patch", functions(packages) + APPLY, poll)
                 : Command.act("patch", line, poll).inHostLocale();
+        return patch.describedAs("Patch the host");
     }
 
     /** Tries the patch dry, with the package lists that the node has. It fetches none, so that a plan changes nothing. */

@@ -50,7 +50,8 @@ public final class PowerOff {
      * @param expectedMachineId the node's machine id when the plan was made; never blank
      */
     public Reading<PowerOffAnswer> request(Target target, String expectedMachineId) {
-        Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE);
+        Command command = Command.lastAct("power-off", script(expectedMachineId), DEADLINE)
+                .describedAs("Shut down the host");
         CommandResult result = runner.run(target, command);
         if (result instanceof Exited exited && !exited.ok()) {
             // otherwise a retry would replay this failure instead of running the command again

@@ -41,7 +41,7 @@ public final class Reboot {
                                 CommandLine.quote(bootId),
                                 OTHER_BOOT,
                                 BlockerProbe.GUARD);
-        return Command.act("reboot", script, REQUEST_POLL);
+        return Command.act("reboot", script, REQUEST_POLL).describedAs("Reboot the host");
     }
 
     /** Whether the node has refused the request. One that finds another boot came too late, as the next probe shows. */

@@ -7,9 +7,9 @@ import io.quiesce.notifications.Alarm;
 import io.quiesce.plan.Finding;
 import io.quiesce.powerfailure.Outlook.Course;
 import io.quiesce.powerfailure.Outlook.Fate;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.readonly.ReadOnlyRunOver;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.support.Sighting;
 import java.time.Clock;
 import java.time.Duration;
@@ -128,7 +128,7 @@ public final class Outlooks implements ReadOnlyRunOver {
                     name,
                     starts.planOnly(shutdowns.runbookOf(name), shutdowns.variables(name, REASON), Starter.QUIESCE)));
         } catch (RuntimeException problem) {
-            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
             keep(
                     name,
                     List.of(new Fate(name, Course.waits, "The shutdown cannot be started. " + refusal.getMessage())));

@@ -4,7 +4,7 @@ import io.quiesce.database.TransientErrors;
 import io.quiesce.powerfailure.ApprovalInAdvance.Covered;
 import io.quiesce.powerfailure.ApprovalInAdvance.NotCovered;
 import io.quiesce.powerfailure.ApprovalInAdvance.Verdict;
-import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.refusal.RequestRefused;
 import java.util.Map;
 import java.util.Optional;
 import org.camunda.bpm.engine.FormService;
@@ -65,8 +65,8 @@ final class PlanInAdvance {
                 throw e;
             }
             log.error("the plan of run {} could not be approved as people had agreed", question.asker(), e);
-            return Optional.of(Refusal.among(e)
-                    .map(Refusal::getMessage)
+            return Optional.of(RequestRefused.among(e)
+                    .map(RequestRefused::getMessage)
                     .orElse("Quiesce could not approve it: " + e.getMessage()));
         }
     }

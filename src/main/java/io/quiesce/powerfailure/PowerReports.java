@@ -1,7 +1,7 @@
 package io.quiesce.powerfailure;
 
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
-import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.steps.support.Sighting;
 import java.time.Clock;
 import java.time.Instant;
@@ -215,7 +215,7 @@ final class PowerReports {
         try {
             return Objects.requireNonNull(transaction.execute(status -> startUnlessBack(report)));
         } catch (RuntimeException e) {
-            String why = Refusal.among(e).map(Refusal::getMessage).orElse(e.toString());
+            String why = RequestRefused.among(e).map(RequestRefused::getMessage).orElse(e.toString());
             // a concurrent report of the same failure may have started the run
             return join(report, false).orElseGet(() -> refused(report, why));
         }

@@ -13,9 +13,9 @@ import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.powerfailure.PowerFailureRuns.OpenTask;
 import io.quiesce.powerfailure.YieldingRuns.Yielding;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.steps.disruption.RefusedNodes;
 import io.quiesce.steps.support.DrawnDisruption;
 import io.quiesce.transcript.Transcript;
@@ -175,7 +175,7 @@ final class Preemption {
             waiting.answer(task.id(), choice, each.reportedBy(), reason(each.reported(), each.reportedBy()));
             return true;
         } catch (RuntimeException problem) {
-            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
             log.info("the run {} does not take the answer {}: {}", task.asker(), choice, refusal.getMessage());
             // a person or another engine may have answered first
             return runs.tasksOf(each.run()).stream().noneMatch(open -> open.id().equals(task.id()));

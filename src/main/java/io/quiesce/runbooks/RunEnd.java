@@ -9,16 +9,22 @@ import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.RunTimes;
+import io.quiesce.plan.Debt;
 import io.quiesce.plan.DebtKind;
+import io.quiesce.plan.Naming;
 import io.quiesce.runbooks.files.ExtensionProperty;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Debts;
+import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
+import io.quiesce.transcript.decisions.Decision;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.xml.instance.ModelElementInstance;
@@ -50,6 +56,7 @@ final class RunEnd {
     private final RunTimes times;
     private final AuditLog audit;
     private final Debts debts;
+    private final Decisions decisions;
 
     RunEnd(
             Leases leases,
@@ -61,7 +68,8 @@ final class RunEnd {
             ChildRuns children,
             RunTimes times,
             AuditLog audit,
-            Debts debts) {
+            Debts debts,
+            Decisions decisions) {
         this.debts = debts;
         this.leases = leases;
         this.work = work;
@@ -72,6 +80,7 @@ final class RunEnd {
         this.readOnly = readOnly;
         this.times = times;
         this.audit = audit;
+        this.decisions = decisions;
     }
 
     void ended(ExecutionEntity process) {
@@ -113,12 +122,34 @@ final class RunEnd {
                 .anyMatch(debt -> debt.kind() == DebtKind.OPEN_CHANGES);
     }
 
-    private void recordEnd(Lease lease, String outcome, String name, boolean good) {
+    private void recordEnd(Lease lease, String outcome, String name, boolean isGoodEnd) {
+        String remarks = String.join("; ", remarks(lease.runId()));
+        String text = ("The run ended: " + name.replaceAll("\\s+", " ")).strip();
         audit.record(AuditEvent.of(
-                        AuditKind.RUN_ENDED, lease.person(), ("The run ended: " + name.replaceAll("\\s+", " ")).strip())
+                        AuditKind.RUN_ENDED,
+                        lease.person(),
+                        remarks.isEmpty() ? text : "%s (%s)".formatted(text, remarks))
                 .withRun(lease.runId())
                 .with("outcome", outcome)
-                .with("good", good));
+                .with("good", isGoodEnd && remarks.isEmpty())
+                .with("remarks", remarks));
+    }
+
+    /** Returns what the run still owes, and how often people have overridden it or one of its children. */
+    private List<String> remarks(String runId) {
+        List<String> remarks = new ArrayList<>();
+        debts.of(List.of(runId)).getOrDefault(runId, List.of()).stream()
+                .map(Debt::phrase)
+                .forEach(remarks::add);
+        long overrides = Stream.concat(
+                        Stream.of(runId), children.ofParent(runId).stream().map(child -> child.id()))
+                .flatMap(run -> decisions.of(run).stream())
+                .filter(Decision::overrides)
+                .count();
+        if (overrides > 0) {
+            remarks.add(Naming.counted((int) overrides, "answer") + " forced, skipped or accepted something");
+        }
+        return remarks;
     }
 
     private static Optional<EndEvent> endEvent(ExecutionEntity process, String outcome) {

@@ -3,18 +3,17 @@ package io.quiesce.runbooks;
 import io.quiesce.execution.Work;
 import io.quiesce.execution.api.Step;
 import io.quiesce.inventory.Inventory;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.approval.PlanCompletion;
 import io.quiesce.runbooks.questions.AskedQuestion;
 import io.quiesce.runbooks.questions.Choices;
 import io.quiesce.runbooks.questions.DecisionCheck;
 import io.quiesce.runbooks.questions.StandingApprovals;
 import io.quiesce.runbooks.readonly.ReadOnlyEnds;
-import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.runbooks.rules.model.StepReference;
 import io.quiesce.transcript.Transcript;
 import io.quiesce.transcript.decisions.Question;
-import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
@@ -116,8 +115,7 @@ final class RunbookParseListener extends AbstractBpmnParseListener {
     private static void refuseUnlessCalled(DelegateExecution execution) {
         if (execution.getSuperExecution() == null) {
             String phase = ((ExecutionEntity) execution).getProcessDefinition().getKey();
-            throw new RequestRefused(
-                    Status.BAD_REQUEST,
+            throw RequestRefused.wrong(
                     "%s is a phase of a runbook and holds no lease of its own, so it cannot be started by itself. Start the runbook."
                             .formatted(phase));
         }

@@ -2,12 +2,12 @@ package io.quiesce.runbooks;
 
 import io.quiesce.basics.Starter;
 import io.quiesce.execution.catalogue.StepCatalogue;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.deploy.DeploymentCheck;
 import io.quiesce.runbooks.deploy.EngineFiles;
 import io.quiesce.runbooks.deploy.StartForms;
 import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.Respondent;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.runbooks.refusals.RefusalInterceptor;
 import io.quiesce.runbooks.refusals.TextLimits;
 import io.quiesce.runbooks.tasks.AnsweredForms;
@@ -102,12 +102,12 @@ final class RunbookPlugin extends AbstractProcessEnginePlugin {
                         .acts(engine.getIdentityService(), () -> engine.getCommandExecutorTxRequiresNew()
                                 .execute(start));
             } catch (RuntimeException problem) {
-                Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
-                String request = refusal.requestDescription().isEmpty()
+                RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
+                String request = refusal.attempt().request().isEmpty()
                         ? Objects.requireNonNullElse(runbook.getName(), runbook.getKey())
-                        : refusal.requestDescription();
+                        : refusal.attempt().request();
                 String why = request + ": " + refusal.getMessage();
-                attempts.getObject().keep(Optional.empty(), refusal.cluster(), Starter.TIMER, why, why);
+                attempts.getObject().keep(Optional.empty(), refusal.attempt().cluster(), Starter.TIMER, why, why);
             }
         }
     }

@@ -9,8 +9,8 @@ import io.quiesce.inventory.Schedule.PlanOnly;
 import io.quiesce.inventory.Timing;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.status.ClusterStatus;
 import java.time.Clock;
 import java.time.Instant;
@@ -153,7 +153,9 @@ public final class Scheduler {
             if (TransientErrors.isTransient(problem)) {
                 throw problem;
             }
-            String why = Refusal.among(problem).map(Refusal::getMessage).orElse(String.valueOf(problem.getMessage()));
+            String why = RequestRefused.among(problem)
+                    .map(RequestRefused::getMessage)
+                    .orElse(String.valueOf(problem.getMessage()));
             ifClaimed(claim, () -> answers.startFailed(subject, "The run could not be started. " + why));
         }
     }

@@ -94,9 +94,11 @@ class Assembly {
     }
 
     @Bean
-    WatchedInventory inventoryFile(@Value("${quiesce.inventory:inventory.yml}") Path file, List<StackSupport> stacks) {
+    WatchedInventory inventoryFile(
+            @Value("${quiesce.inventory:inventory.yml}") String file, List<StackSupport> stacks) {
+        // Spring would take a Path for a web resource, which cannot begin with ..
         return new WatchedInventory(
-                file, stacks.stream().map(StackSupport::stack).toList());
+                Path.of(file), stacks.stream().map(StackSupport::stack).toList());
     }
 
     @Bean

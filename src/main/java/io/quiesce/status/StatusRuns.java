@@ -10,8 +10,8 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.ClusterState;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.status.StatusQueue.AfterRun;
 import io.quiesce.status.StatusQueue.Request;
 import java.time.Clock;
@@ -158,7 +158,9 @@ public final class StatusRuns {
             if (TransientErrors.isTransient(problem)) {
                 throw problem;
             }
-            String why = Refusal.among(problem).map(Refusal::getMessage).orElse(String.valueOf(problem.getMessage()));
+            String why = RequestRefused.among(problem)
+                    .map(RequestRefused::getMessage)
+                    .orElse(String.valueOf(problem.getMessage()));
             log.warn("the state of {} could not be taken: {}", due.cluster(), why);
             giveUp(due, "The status run could not be started. " + why);
         }

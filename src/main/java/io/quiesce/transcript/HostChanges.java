@@ -31,6 +31,9 @@ final class HostChanges {
         if (!isChange) {
             return Optional.empty();
         }
+        if (command.purpose().isPoll()) {
+            return poll(jdbc, origin, target, command, number);
+        }
         String text = isStop ? "Ended the processes that the run had left" : text(origin, target, command);
         return Optional.of(AuditEvent.of(AuditKind.HOST_CHANGED, origin.person(), text)
                 .withRun(origin.runId())
@@ -41,6 +44,24 @@ final class HostChanges {
                 .with(
                         "script",
                         command.script().map(call -> call.script().name()).orElse("")));
+    }
+
+    /** Only the first poll of a kind on a node is an event. The run's record has them all. */
+    private static Optional<AuditEvent> poll(
+            JdbcClient jdbc, Origin origin, Target target, Command command, long number) {
+        String text = "Began to poll: " + command.purpose().text();
+        boolean isFirst = jdbc.sql("select no from audit_event where run_id = ? and node || '' = ? and text = ?")
+                .params(origin.runId(), target.node(), text)
+                .query(Long.class)
+                .list()
+                .isEmpty();
+        return Optional.of(AuditEvent.of(AuditKind.HOST_POLLED, origin.person(), text)
+                        .withRun(origin.runId())
+                        .withCluster(target.cluster())
+                        .withNode(target.node())
+                        .with("command", number)
+                        .with("step", origin.step()))
+                .filter(any -> isFirst);
     }
 
     /** A change is sent again under its id until it has exited. A long one exits with 0 while it is running. */
@@ -64,6 +85,9 @@ final class HostChanges {
         if (command.script().isPresent()) {
             String sentence = command.script().get().script().sentence().replaceFirst("\\.$", "");
             return sentence.isEmpty() ? "Ran " + command.script().get().script().name() : sentence;
+        }
+        if (!command.purpose().text().isEmpty()) {
+            return command.purpose().text();
         }
         String prefix = origin.prefix(target.node());
         String name = command.id().startsWith(prefix) ? command.id().substring(prefix.length()) : command.id();

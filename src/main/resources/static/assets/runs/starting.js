@@ -1,14 +1,13 @@
-// Controls that start a runbook. A button has a `label`, and an `action` to which it posts.
+// Controls that start a runbook. A button has a `label`, and an `action` to which it leads.
 
-import { element } from './elements.js';
 import { urlOf } from './source.js';
 
 const POLL_MILLIS = 500;
 const MAX_WAIT_MILLIS = 120000;
 
-// The server leads the browser to the new run.
+// The page asks for a reason, and then leads to the new run.
 export function start({ action }) {
-  document.body.appendChild(element('form', { method: 'post', action: urlOf(action.slice(1)), hidden: true })).submit();
+  location.assign(urlOf(action.slice(1)));
 }
 
 // A run keeps the cluster lock until its clean-up is done, and the next start would be refused until then.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.Persons;
 import io.quiesce.audit.AuditEntry;
 import io.quiesce.basics.SamePerson;
 import java.net.http.HttpResponse;
@@ -13,7 +14,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.camunda.bpm.engine.identity.Group;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class DirectoryAccountsIT extends WithDecideRunbook {
     }
 
     private static DirectoryPerson dora(String source, String... groups) {
-        return new DirectoryPerson(source, "1", "Dora", "Dora", "Doe", "dora@example.org", Set.of(groups));
+        return Persons.of(source, "1", "Dora", "dora@example.org", groups);
     }
 
     private List<String> groupsOfDora() {

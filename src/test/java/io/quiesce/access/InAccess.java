@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Import;
         properties = {
             "spring.datasource.url=jdbc:h2:mem:access",
             "server.address=127.0.0.1",
-            "quiesce.inventory=src/test/resources/engine/inventory.yml",
+            // Spring would refuse a Path that begins with ..
+            "quiesce.inventory=../../../../../../../../../../../..${user.dir}/src/test/resources/engine/inventory.yml",
             "quiesce.lab=true",
             "camunda.bpm.job-execution.enabled=false",
             // Spring Boot disables the export in tests

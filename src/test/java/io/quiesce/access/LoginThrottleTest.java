@@ -2,6 +2,7 @@ package io.quiesce.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ class LoginThrottleTest {
                     if (isOwner) {
                         answers.add(answer);
                     }
-                } catch (TooManyLogins busy) {
+                } catch (RequestRefused busy) {
                     assertThat(busy.getStatus().getStatusCode()).isEqualTo(429);
                 }
             }

@@ -155,6 +155,38 @@ class OidcLoginIT extends WithDirectory {
     }
 
     @Test
+    void anOverageMarkerOnlyPauses() throws Exception {
+        provider.knows("olaf", "ops");
+        Browser token = tokenOf(logIn());
+
+        provider.claims.put("_claim_names", Map.of("groups", "src1"));
+        provider.claims.remove("groups");
+        provider.requests.clear();
+        soon().until(() -> provider.usedRefreshTokens().size() > 1);
+        sixteenMinutesPassFor("olaf");
+
+        assertStatus(401, token.get(RUNS));
+        assertThat(groupsOf("olaf")).containsExactly("operator");
+        provider.knows("olaf", "ops");
+        soon().untilAsserted(() -> assertStatus(200, token.get(RUNS)));
+    }
+
+    @Test
+    void aStrangerKeepsFewSessionsAndNoLongTarget() throws Exception {
+        provider.knows("paul", "ops");
+        Browser first = Browser.anonymous(port);
+        String abandoned = atProvider(first, "/");
+        for (int login = 0; login < 100; login++) {
+            Browser.anonymous(port).get("/q/login/oidc");
+        }
+        Browser last = Browser.anonymous(port);
+
+        assertThat(location(last.get(atProvider(last, "/%C4%80" + "a".repeat(7_000)))))
+                .isEqualTo("/q/");
+        assertStatus(400, first.get(abandoned));
+    }
+
+    @Test
     void anEndedRefreshTokenEndsSessionsAndPausesTokensUntilTheNextLogin() throws Exception {
         provider.knows("mia", "ops");
         Browser session = logIn();

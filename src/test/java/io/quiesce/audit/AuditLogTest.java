@@ -201,19 +201,32 @@ class AuditLogTest {
     }
 
     @Test
-    void aFloodOfMadeUpNamesIsCountedAndHidesNoLogin() {
-        IntStream.range(0, 5000)
-                .forEach(no -> audit.recordAtOnce(AuditEvent.of(AuditKind.LOGIN_FAILED, "name" + no, "Failed")));
+    void aFloodOfFailedLoginsHidesNeitherALoginNorAGuessAtAnotherName() {
+        IntStream.range(0, 5000).forEach(no -> failToLogIn("", "192.0.2." + no));
+        failToLogIn("olga", "192.0.2.1");
         audit.recordAtOnce(LOGIN);
-        assertThat(audit.isFlood(AuditKind.LOGIN_FAILED, "any")).isTrue();
-        assertThat(audit.isFlood(AuditKind.LOGIN, "monitor")).isFalse();
 
+        assertThat(entries()).extracting(AuditEntry::person).endsWith("olga", "monitor");
+        audit.recordAllRepeats();
+        assertThat(entries()).hasSize(Repeats.MAX_DIFFERENT_FAILURES + 3);
+        assertThat(audit.latest(AuditKind.LOGIN_FAILED).orElseThrow().detail("repeats"))
+                .isEqualTo("4990");
+    }
+
+    @Test
+    void aDayOfGuessingAddsFewEvents() {
+        for (int period = 0; period < 96; period++) {
+            IntStream.range(0, 800).forEach(no -> failToLogIn("name" + no % 40, "192.0.2." + no / 80));
+            clock.putForward(Repeats.PERIOD);
+            audit.recordRepeats();
+        }
         audit.recordAllRepeats();
 
-        assertThat(entries()).hasSize(Repeats.MAX_DIFFERENT + 2);
-        assertThat(audit.latest(AuditKind.LOGIN)).isPresent();
-        assertThat(audit.latest(AuditKind.LOGIN_FAILED).orElseThrow().detail("repeats"))
-                .isEqualTo("4800");
+        assertThat(entries()).hasSizeBetween(Repeats.MAX_FAILURES_PER_DAY, 2_000);
+    }
+
+    private void failToLogIn(String name, String address) {
+        audit.recordAtOnce(AuditEvent.of(AuditKind.LOGIN_FAILED, name, "Failed").with("address", address));
     }
 
     @Test

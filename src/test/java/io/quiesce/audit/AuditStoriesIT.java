@@ -3,6 +3,7 @@ package io.quiesce.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Starter;
 import io.quiesce.command.CommandResult.Exited;
 import io.quiesce.command.Output;
@@ -103,7 +104,13 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         assertThat(forced.detail("secondComment")).isEqualTo("as the story goes");
         assertThat(forced.detail("objects")).contains("db-1", "db-2");
         assertThat(forced.text()).isEqualTo("Forced 'Skip' for Gate on db-1, Gate on db-2 at 'Gate'");
-        assertThat(events(AuditKind.RUN_ENDED).get(0).text()).isEqualTo("The run ended: Hosts are off");
+        assertThat(events(AuditKind.RUN_ENDED).get(0).text())
+                .isEqualTo(
+                        "The run ended: Hosts are off (1 step was left out; 1 answer forced, skipped or accepted something)");
+        assertThat(events(AuditKind.RUN_ENDED).get(0).detail("good")).isEqualTo("false");
+        assertThat(events(AuditKind.HOST_CHANGED))
+                .extracting(AuditEntry::text)
+                .containsOnly("Halt the application ledger", "Shut down the host");
         assertThat(events(AuditKind.HOST_CHANGED)).extracting(AuditEntry::node).contains("db-1", "db-2");
         assertThat(events().subList(1, events().size()))
                 .extracting(AuditEntry::runId, AuditEntry::cluster)
@@ -151,6 +158,39 @@ class AuditStoriesIT extends Story<ScriptedHosts> {
         AuditEntry approval = events(AuditKind.PLAN_APPROVED).get(0);
         assertThat(approval.forced()).isTrue();
         assertThat(approval.detail("accepted")).containsIgnoringCase("clock").endsWith(" db-1");
+        assertThat(approval.detail("warnings")).startsWith("db-1: The clock is off by");
+        assertThat(events(AuditKind.RUN_ENDED).get(0).detail("good")).isEqualTo("true");
+    }
+
+    @Test
+    void aTicketFindsTheEventsOfTheChildrenOfASeries() {
+        StoryRun series = start("hosts-rolling-reboot").approve();
+        series.until("its end", () -> !series.isLocked());
+
+        JsonNode found = new Desk(port, "auditor")
+                .get("/audit.json?text=power&kind=changes&node=db-2")
+                .body();
+
+        List<String> children = series.column("select child_id from child_run where parent_id = ?");
+        assertThat(found)
+                .anyMatch(event -> children.contains(event.path("run").asText())
+                        && event.path("text").asText().equals("Reboot the host"));
+    }
+
+    @Test
+    void aButtonAsksForItsReasonAndInventsNone() {
+        StoryRun shutdown = start(SHUTDOWN).approve();
+        shutdown.endsAt("End_HostsAreOff");
+        Desk operator = new Desk(port, "operator");
+        String button = "/runs/remedy?cluster=hosts&runbook=hosts-restart&after=" + shutdown.id();
+
+        assertThat(operator.get(button).body().asText()).contains(">power work</textarea>");
+        assertThat(events(AuditKind.RUN_STARTED)).hasSize(1);
+        assertThat(operator.post(button + "&reason=done", null).status()).isEqualTo(302);
+
+        assertThat(events(AuditKind.RUN_STARTED))
+                .extracting(AuditEntry::comment)
+                .containsExactly("power work", "done");
     }
 
     @Test

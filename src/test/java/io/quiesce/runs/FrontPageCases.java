@@ -161,7 +161,7 @@ interface FrontPageCases extends TidyUpRuns {
             // this application has no hosts, so the history is rewritten to that of a stop
             execute("update ACT_HI_PROCINST set PROC_DEF_KEY_ = 'open-vstorage-stop-server' where ID_ = ?", stop);
             execute("update ACT_HI_ACTINST set ACT_ID_ = 'End_ServerIsOff' where PROC_INST_ID_ = ?", stop);
-            String offerToRestart = "action=\"/runs/" + stop + "/next\"";
+            String offerToRestart = "href=\"/runs/" + stop + "/next\"";
             for (int later = 0; later < 23; later++) {
                 assertThat(get("olga", "/").body()).as("after %d runs", later).contains(offerToRestart);
                 finish(start("because", "ovs-lab/other-" + later));

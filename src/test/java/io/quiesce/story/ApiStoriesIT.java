@@ -3,6 +3,7 @@ package io.quiesce.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.api.AbortRequest;
 import io.quiesce.api.AnswerRequest;
 import io.quiesce.api.ClusterEntry;
@@ -21,9 +22,11 @@ import io.quiesce.api.RunbookEntry;
 import io.quiesce.api.StartRequest;
 import io.quiesce.basics.Json;
 import io.quiesce.scenario.Desk;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -214,5 +217,52 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
         assertThat(body(operator.get(Routes.RUNS + "?state=running"), 200, RunPage.class)
                         .runs())
                 .isEmpty();
+    }
+
+    @Test
+    void eachAnswerIsAsTheDocumentSays() {
+        DescribedApi api = new DescribedApi(operator);
+        String until = LocalDate.now().plusMonths(6).toString();
+        Stream.of(Routes.CLUSTERS, Routes.CLUSTER, Routes.RUNBOOKS, Routes.RELEASES)
+                .forEach(route -> api.send("get", route, null, "hosts"));
+        api.send("get", Routes.CLUSTER, null, "nowhere");
+        api.send("get", Routes.RELEASE, null, "0".repeat(64));
+
+        assertRefused(
+                api.send("post", Routes.HOLD, Map.of("reason", "audit", "until", until, "node", "db-1"), "hosts"),
+                400,
+                "'node'");
+        api.send("post", Routes.HOLD, Map.of("reason", "audit", "until", until), "hosts");
+        assertRefused(
+                api.send("post", Routes.LIFT_HOLD, Map.of("reason", "done", "force", true), "hosts"), 400, "'force'");
+        api.send("post", Routes.LIFT_HOLD, Map.of("reason", "done"), "hosts");
+
+        JsonNode token = api.send("post", Routes.TOKENS, Map.of("name", "described", "until", until))
+                .body();
+        api.send("get", Routes.TOKENS, null);
+        api.send("delete", Routes.TOKEN, null, token.at("/token/id").asText());
+
+        StartRequest series = new StartRequest("hosts-rolling-reboot", "hosts", REASON, null);
+        String run = api.send("post", Routes.RUNS, series).body().path("id").asText();
+        Question approval = question(Routes.RUNS + "/" + run);
+        Stream.of(Routes.RUNS, Routes.RUN, Routes.PLAN, Routes.QUESTIONS)
+                .forEach(route -> api.send("get", route, null, run));
+        api.send("post", Routes.RUNS, series);
+        api.send(
+                "post",
+                Routes.QUESTION,
+                new AnswerRequest("approve", "seen", approval.planHash(), null),
+                run,
+                approval.task());
+        api.send("post", Routes.ABORT, REASON, run);
+        until(Routes.RUNS + "/" + run, now -> now.run().ended() != null);
+        api.send("get", Routes.RUN, null, run);
+        api.send("post", Routes.CHECK, null, "hosts");
+        time.runWhatIsDue();
+        api.send("get", Routes.CLUSTER, null, "hosts");
+
+        assertThat(api.untried)
+                .as("they need a second person's rule")
+                .containsOnly("get " + Routes.RELEASE, "post " + Routes.RELEASE);
     }
 }

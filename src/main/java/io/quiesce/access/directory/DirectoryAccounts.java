@@ -1,15 +1,18 @@
 package io.quiesce.access.directory;
 
+import io.quiesce.access.directory.DirectoryPerson.Standing;
 import io.quiesce.access.directory.NotAdmitted.Reason;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
+import io.quiesce.basics.Starter;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -18,6 +21,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Keeps the engine's users in step with what the directories say. Thread-safe, also on several engines. */
 @Component
 public final class DirectoryAccounts {
+
+    private static final String BY_ADDRESS = "because they have the same verified address";
+    private static final Logger log = LoggerFactory.getLogger(DirectoryAccounts.class);
 
     private final SubjectRows rows;
     private final EngineUsers users;
@@ -45,11 +51,24 @@ public final class DirectoryAccounts {
     public String admit(DirectoryPerson person) throws NotAdmitted {
         Optional<Subject> known = rows.find(person.source(), person.subject());
         known.ifPresent(subject -> update(subject.user(), person, Instant.MAX));
+        if (person.standing().isLocked()) {
+            throw new NotAdmitted(Reason.LOCKED, person.name());
+        }
+        if (known.isPresent() && !known.get().uncertainGroups(person).isEmpty()) {
+            throw new NotAdmitted(Reason.GROUPS_UNKNOWN, person.name());
+        }
         if (person.groups().isEmpty()) {
             throw new NotAdmitted(Reason.NO_GROUP, person.name());
         }
         if (known.isPresent()) {
-            return known.get().user();
+            String user = known.get().user();
+            if (account(user)
+                    .soleOwner()
+                    .filter(owner -> !owner.isOf(person.source(), person.subject()))
+                    .isPresent()) {
+                throw new NotAdmitted(Reason.NOT_JOINED, user);
+            }
+            return user;
         }
         try {
             return enrol(person);
@@ -70,7 +89,8 @@ public final class DirectoryAccounts {
     /** The person is gone: the source's groups are removed, and all sessions and tokens end for good. */
     public void withdraw(String source, String subject, Instant asked) {
         rows.find(source, subject)
-                .map(known -> new DirectoryPerson(source, subject, known.name(), "", "", "", Set.of()))
+                .map(known -> new DirectoryPerson(
+                        source, subject, known.name(), "", "", "", false, Memberships.NONE, Standing.GOOD))
                 .ifPresent(gone -> confirm(gone, asked));
     }
 
@@ -97,8 +117,28 @@ public final class DirectoryAccounts {
 
     /** Whether this is a directory account that no source has confirmed in time. Its sessions and tokens are refused. */
     public boolean hasLapsed(String user) {
-        List<Subject> subjects = rows.ofUser(user);
-        return !subjects.isEmpty() && subjects.stream().noneMatch(this::isConfirmed);
+        return account(user).hasLapsed(oldestConfirmation());
+    }
+
+    /** Like {@link #hasLapsed}, and also true while a token may belong to somebody else than the account's owner. */
+    public boolean pausesTokens(String user) {
+        Account account = account(user);
+        return account.hasLapsed(oldestConfirmation()) || account.soleOwner().isPresent();
+    }
+
+    /** Narrows the groups of the accounts that an earlier release has joined. Call it before the first request. */
+    public void regroupDoubtfulAccounts() {
+        rows.all().stream()
+                .filter(Subject::isInDoubt)
+                .map(Subject::user)
+                .distinct()
+                .filter(user -> account(user).isInDoubt())
+                .forEach(user -> {
+                    log.warn(
+                            "The account {} has two logins that may be two people. An administrator must decide on the page /accounts",
+                            user);
+                    change(() -> regroup(user));
+                });
     }
 
     /** Frees the name of a user who is being deleted. */
@@ -109,18 +149,58 @@ public final class DirectoryAccounts {
     private String enrol(DirectoryPerson person) throws NotAdmitted {
         // users first: one that a parallel login has just created must not look like a local one
         List<String> ids = users.ids();
-        String user = Subject.userFor(person, rows.all(), ids);
+        List<Subject> known = rows.all();
+        String user;
+        try {
+            user = Subject.userFor(person, known, ids);
+        } catch (NotAdmitted refused) {
+            Subject.namesake(person, known)
+                    .ifPresent(namesake -> change(() -> {
+                        rows.deleteRequest(person.source(), person.subject());
+                        rows.insertRequest(unasked(namesake.user(), person));
+                    }));
+            throw refused;
+        }
         change(() -> {
             if (rows.find(person.source(), person.subject()).isEmpty()) {
-                rows.insert(subject(user, person));
+                insert(unasked(user, person));
             }
             update(user, person, Instant.MAX);
         });
         return user;
     }
 
+    private static Subject unasked(String user, DirectoryPerson person) {
+        String name = DirectoryPerson.idOf(person.name()).orElse("");
+        return Subject.unasked(person.source(), person.subject(), user, name, person.mail());
+    }
+
+    private void insert(Subject subject) {
+        boolean joins = isOne(subject.user());
+        rows.insert(subject);
+        rows.deleteRequest(subject.source(), subject.id());
+        if (joins) {
+            recordJoin(Starter.QUIESCE, subject.user(), BY_ADDRESS);
+        } else if (subject.mail().isEmpty()) {
+            log.warn(
+                    "{} has no mail address for {}, so a second account of this person may count as another person",
+                    subject.source(),
+                    subject.user());
+        }
+    }
+
+    /** @param ground why they count as one person */
+    void recordJoin(String person, String user, String ground) {
+        AuditEvent event =
+                AuditEvent.of(AuditKind.ACCOUNTS_JOINED, person, "Joined the logins of %s, %s".formatted(user, ground));
+        String subjects = rows.ofUser(user).stream()
+                .map(subject -> subject.source() + " " + subject.id())
+                .collect(Collectors.joining(", "));
+        audit.record(event.with("user", user).with("subjects", subjects));
+    }
+
     /** Parallel logins wait here, without a connection, and not for a row lock, on which H2 soon gives up. */
-    private synchronized void change(Runnable work) {
+    synchronized void change(Runnable work) {
         transactions.executeWithoutResult(tx -> work.run());
     }
 
@@ -135,30 +215,60 @@ public final class DirectoryAccounts {
 
     private void mirror(Subject before, DirectoryPerson person) {
         String user = before.user();
-        if (!person.groups().isEmpty()) {
-            rows.update(subject(user, person));
+        Subject after = before.answered(person, clock.instant());
+        rows.update(after);
+        if (!after.groups().isEmpty()) {
             users.saveProfile(user, person);
-        } else if (!before.groups().isEmpty()) {
-            rows.update(subject(user, person));
-            users.endSessionsAndTokens(user);
-            audit.record(AuditEvent.of(
-                    AuditKind.ACCESS_WITHDRAWN, user, "Is deleted or in no mapped group in " + person.source()));
         }
-        // also if this source's answer is the same as before: another source may have stopped confirming the person
-        Set<String> groups = rows.ofUser(user).stream()
-                .filter(this::isConfirmed)
-                .flatMap(subject -> subject.groups().stream())
-                .collect(Collectors.toSet());
-        users.setGroups(user, groups);
+        whyAccessEnds(before, after, person).ifPresent(why -> {
+            users.endSessionsAndTokens(user);
+            audit.record(AuditEvent.of(AuditKind.ACCESS_WITHDRAWN, user, why + " in " + person.source()));
+        });
+        if (before.isInDoubt() && account(user).hasOneVerifiedAddress()) {
+            rows.settleDoubt(user);
+            recordJoin(Starter.QUIESCE, user, BY_ADDRESS);
+        }
+
+        // also if the answer is the same as before: another source may have stopped confirming the person
+        if (after.groups().isEmpty() || after.isConfirmedAfter(oldestConfirmation())) {
+            regroup(user);
+        } else {
+            // a person who is locked, or not confirmed, keeps the last known groups for approvals in advance
+            users.removeGroups(
+                    user,
+                    before.groups().stream()
+                            .filter(group -> !after.groups().contains(group))
+                            .toList());
+        }
     }
 
-    private Subject subject(String user, DirectoryPerson person) {
-        Instant confirmed = person.groups().isEmpty() ? null : clock.instant();
-        String name = DirectoryPerson.idOf(person.name()).orElse("");
-        return new Subject(person.source(), person.subject(), user, name, person.mail(), person.groups(), confirmed);
+    private static Optional<String> whyAccessEnds(Subject before, Subject after, DirectoryPerson person) {
+        if (after.groups().isEmpty()) {
+            return Optional.of("Is deleted or in no mapped group")
+                    .filter(any -> !before.groups().isEmpty());
+        }
+        if (person.standing().isLocked() && before.confirmedAt() != null) {
+            return Optional.of("Is locked or expired");
+        }
+        return Optional.of("Has a new password").filter(any -> before.hasNewPassword(person));
     }
 
-    private boolean isConfirmed(Subject subject) {
-        return subject.isConfirmedAfter(clock.instant().minus(settings.lapseAfter()));
+    /** Gives the user the groups that follow from its subjects. */
+    void regroup(String user) {
+        Account account = account(user);
+        boolean hasGained = users.setGroups(user, account.groups(oldestConfirmation()));
+        users.setGroupsForApprovals(user, account.groupsForApprovals());
+        if (hasGained && account.soleOwner().isPresent()) {
+            // a session of the other login must not gain them
+            users.endSessionsAndTokens(user);
+        }
+    }
+
+    private Account account(String user) {
+        return new Account(rows.ofUser(user));
+    }
+
+    private Instant oldestConfirmation() {
+        return clock.instant().minus(settings.lapseAfter());
     }
 }

@@ -1,5 +1,6 @@
 package io.quiesce.access.directory;
 
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
  * @param source {@code ldap}, or the issuer of OpenID Connect
  * @param subject the id that the person keeps for good, also when renamed
  * @param name the login name as the directory has it, not as it was typed
- * @param groups ids of our groups
+ * @param isMailVerified whether the source vouches for the address
  */
 public record DirectoryPerson(
         String source,
@@ -20,7 +21,18 @@ public record DirectoryPerson(
         String firstName,
         String lastName,
         String mail,
-        Set<String> groups) {
+        boolean isMailVerified,
+        Memberships memberships,
+        Standing standing) {
+
+    /**
+     * Whether the person can log in at the source.
+     *
+     * @param passwordChangedAt the epoch if the source does not tell
+     */
+    public record Standing(boolean isLocked, Instant passwordChangedAt) {
+        public static final Standing GOOD = new Standing(false, Instant.EPOCH);
+    }
 
     /** Only ASCII, since other letters can look alike, or be equal for one system and not for another. */
     private static final Pattern ID = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9._@+-]{0,63}");
@@ -32,7 +44,11 @@ public record DirectoryPerson(
         firstName = plain(firstName);
         lastName = plain(lastName);
         mail = plain(mail);
-        groups = Set.copyOf(groups);
+    }
+
+    /** Returns the ids of our groups that the source grants for certain. */
+    public Set<String> groups() {
+        return memberships.groups();
     }
 
     /** Returns the name in the form of an id; empty if it cannot be one. */

@@ -1,5 +1,6 @@
 package io.quiesce.access.directory;
 
+import io.quiesce.basics.SamePerson;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,15 +55,46 @@ final class EngineUsers {
         find(id).map(EngineUsers::withUnknownPassword).ifPresent(this::save);
     }
 
-    void setGroups(String id, Set<String> groups) {
-        unchecked(() -> {
+    /** Returns whether the user has gained a group. */
+    boolean setGroups(String id, Set<String> groups) {
+        return unchecked(() -> {
             Set<String> before = identities.createGroupQuery().groupMember(id).list().stream()
                     .map(Group::getId)
                     .collect(Collectors.toSet());
             before.stream().filter(group -> !groups.contains(group)).forEach(g -> identities.deleteMembership(id, g));
             groups.stream().filter(group -> !before.contains(group)).forEach(group -> join(id, group));
-            return before;
+            return !before.containsAll(groups);
         });
+    }
+
+    void removeGroups(String id, List<String> groups) {
+        unchecked(() -> {
+            groups.forEach(group -> identities.deleteMembership(id, group));
+            return groups;
+        });
+    }
+
+    void setGroupsForApprovals(String id, Set<String> groups) {
+        List<String> wanted =
+                groups.stream().map(SamePerson.GROUP_IN_DOUBT::concat).toList();
+        unchecked(() -> {
+            List<String> before = identities.getUserInfoKeys(id);
+            before.stream()
+                    .filter(key -> key.startsWith(SamePerson.GROUP_IN_DOUBT) && !wanted.contains(key))
+                    .forEach(key -> identities.deleteUserInfo(id, key));
+            wanted.stream()
+                    .filter(key -> !before.contains(key))
+                    .forEach(key -> identities.setUserInfo(id, key, "true"));
+            return wanted;
+        });
+    }
+
+    /** Empty unless the user has both a first and a last name. */
+    String fullName(String id) {
+        return find(id).map(EngineUsers::profile)
+                .filter(parts -> !parts.get(0).isBlank() && !parts.get(1).isBlank())
+                .map(parts -> parts.get(0) + " " + parts.get(1))
+                .orElse("");
     }
 
     private void join(String id, String groupId) {

@@ -5,6 +5,7 @@ import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
@@ -38,6 +39,8 @@ public final class LoginEvents {
         NOT_CONFIRMED
     }
 
+    private static final Pattern ADDRESS = Pattern.compile("[0-9a-fA-F:.\\[\\]]{0,53}(%\\w{1,16})?");
+
     private final AuditLog audit;
 
     LoginEvents(AuditLog audit) {
@@ -46,9 +49,11 @@ public final class LoginEvents {
 
     /** Returns the address of the current request's client; empty outside a request. */
     public static String address() {
-        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+        String given = RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
                 ? Objects.requireNonNullElse(current.getRequest().getRemoteAddr(), "")
                 : "";
+        // it may come from X-Forwarded-For, which can be any text
+        return ADDRESS.matcher(given).matches() ? given : "invalid";
     }
 
     public void succeeded(Door door, String user) {
@@ -58,11 +63,24 @@ public final class LoginEvents {
     /**
      * @param name empty unless somebody has this name, since it may be a password in the wrong field
      * @param reason a {@link Failure}, a {@link NotAdmitted.Reason} or a constant of the caller's
+     * @return false if the failure is only counted, as a repeat
      */
-    public void failed(Door door, String name, Enum<?> reason) {
+    public boolean failed(Door door, String name, Enum<?> reason) {
         String code = code(reason);
         String text = "Failed to log in %s: %s".formatted(door.words, code.replace('-', ' '));
-        audit.recordAtOnce(event(AuditKind.LOGIN_FAILED, name, text, door).with("reason", code));
+        return audit.recordAtOnce(
+                event(AuditKind.LOGIN_FAILED, name, text, door).with("reason", code));
+    }
+
+    public void loggedOut(String user) {
+        audit.recordAtOnce(AuditEvent.of(AuditKind.LOGOUT, user, "Logged out").with("address", address()));
+    }
+
+    /** For a session that Quiesce has ended. */
+    public void wasLoggedOut(String user) {
+        audit.recordAtOnce(
+                AuditEvent.of(AuditKind.LOGOUT, user, "Was logged out, because the password or the account has changed")
+                        .with("address", address()));
     }
 
     private static AuditEvent event(AuditKind kind, String person, String text, Door door) {

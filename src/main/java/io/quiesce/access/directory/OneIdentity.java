@@ -1,8 +1,13 @@
 package io.quiesce.access.directory;
 
 import io.quiesce.basics.SamePerson;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.identity.User;
 import org.springframework.stereotype.Component;
 
@@ -18,17 +23,25 @@ public final class OneIdentity implements SamePerson {
         this.rows = rows;
     }
 
-    /** Two local accounts may share the address of a team, so an address counts only beside a directory account. */
     @Override
     public boolean isSame(String login, String other) {
-        if (login.equalsIgnoreCase(other)) {
-            return true;
-        }
-        if (!isOfDirectory(login) && !isOfDirectory(other)) {
-            return false;
-        }
-        String mail = users.mail(login);
-        return !mail.isEmpty() && mail.equalsIgnoreCase(users.mail(other));
+        return login.equalsIgnoreCase(other) || traits(login).isProbably(traits(other));
+    }
+
+    private Traits traits(String login) {
+        List<Subject> subjects = rows.ofUser(login);
+        return new Traits(
+                subjects.stream().map(Subject::source).collect(Collectors.toSet()),
+                lowerCase(Stream.concat(Stream.of(login), subjects.stream().map(Subject::name))),
+                lowerCase(Stream.concat(
+                        Stream.of(users.mail(login)), subjects.stream().map(Subject::mail))),
+                users.fullName(login));
+    }
+
+    private static Set<String> lowerCase(Stream<String> texts) {
+        return texts.filter(text -> !text.isEmpty())
+                .map(text -> text.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
     }
 
     public boolean isLocal(String login) {

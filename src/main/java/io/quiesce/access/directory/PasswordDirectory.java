@@ -1,5 +1,6 @@
 package io.quiesce.access.directory;
 
+import io.quiesce.refusal.RequestRefused;
 import java.util.Optional;
 
 /** A directory that checks passwords. */
@@ -11,6 +12,6 @@ public interface PasswordDirectory {
      */
     record Answer(boolean isKnown, Optional<DirectoryPerson> person) {}
 
-    /** @throws DirectoryRefusal if the password could not be checked */
+    /** @throws RequestRefused if the password could not be checked */
     Answer check(String name, String password);
 }

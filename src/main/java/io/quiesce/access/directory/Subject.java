@@ -3,27 +3,41 @@ package io.quiesce.access.directory;
 import io.quiesce.access.directory.NotAdmitted.Reason;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One source's entry for a directory account. An account has at most one for each source.
+ * One source's entry for a directory account. An account has at most one for each source. Pure.
  *
  * @param groups empty if the person is gone
+ * @param grantedBy see {@link Memberships#origins}; null until the source has been asked
+ * @param passwordChangedAt null until the source has been asked
  * @param confirmedAt null if the source has stopped confirming the person
+ * @param isInDoubt whether an earlier release has joined it to another subject by name alone
  */
-record Subject(
+public record Subject(
         String source,
         String id,
         String user,
         String name,
         String mail,
+        boolean isMailVerified,
         Set<String> groups,
-        @Nullable Instant confirmedAt) {
+        @Nullable Set<String> grantedBy,
+        @Nullable Instant passwordChangedAt,
+        @Nullable Instant confirmedAt,
+        boolean isInDoubt) {
 
     /** The login that {@code --quiesce.reset-admin} restores must stay local. */
     private static final String RESERVED = "admin";
+
+    /** Returns a subject about which its source has not been asked yet. */
+    static Subject unasked(String source, String id, String user, String name, String mail) {
+        return new Subject(source, id, user, name, mail, false, Set.of(), Set.of(), null, null, false);
+    }
 
     boolean isOf(String otherSource, String otherId) {
         return source.equals(otherSource) && id.equals(otherId);
@@ -33,9 +47,45 @@ record Subject(
         return confirmedAt != null && confirmedAt.isAfter(limit);
     }
 
+    boolean hasVerified(String address) {
+        return isMailVerified && !mail.isEmpty() && mail.equalsIgnoreCase(address);
+    }
+
+    Set<String> uncertainGroups(DirectoryPerson person) {
+        return person.memberships().uncertain(groups, grantedBy);
+    }
+
+    /** Only a later time counts, since a replica of the directory may lag behind. */
+    boolean hasNewPassword(DirectoryPerson person) {
+        return passwordChangedAt != null
+                && person.standing().passwordChangedAt().isAfter(passwordChangedAt);
+    }
+
+    /** Takes over an answer of the source. What it cannot tell stays as it was, but is not confirmed. */
+    Subject answered(DirectoryPerson person, Instant now) {
+        Set<String> uncertain = uncertainGroups(person);
+        Set<String> all = new HashSet<>(person.groups());
+        all.addAll(uncertain);
+        Instant confirmed = uncertain.isEmpty() ? now : confirmedAt;
+        return new Subject(
+                source,
+                id,
+                user,
+                DirectoryPerson.idOf(person.name()).orElse(""),
+                person.mail(),
+                person.isMailVerified(),
+                all,
+                person.memberships().origins(groups, grantedBy),
+                passwordChangedAt == null || hasNewPassword(person)
+                        ? person.standing().passwordChangedAt()
+                        : passwordChangedAt,
+                all.isEmpty() || person.standing().isLocked() ? null : confirmed,
+                isInDoubt);
+    }
+
     /**
      * Decides which user a person is. A known subject keeps its user. A new one joins the account that another source
-     * has under the same name, unless that seems to be somebody else. Otherwise it needs a free name.
+     * has under the same name, if both sources vouch for the same address. Otherwise it needs a free name.
      *
      * @param users the ids of all users, local or not
      */
@@ -47,10 +97,12 @@ record Subject(
         }
         String name =
                 DirectoryPerson.idOf(person.name()).orElseThrow(() -> new NotAdmitted(Reason.BAD_NAME, person.name()));
-        for (Subject subject : known) {
-            if (subject.name().equals(name) && subject.mayBe(person, known)) {
-                return subject.user();
+        Optional<Subject> namesake = namesake(person, known);
+        if (namesake.isPresent()) {
+            if (person.isMailVerified() && namesake.get().hasVerified(person.mail())) {
+                return namesake.get().user();
             }
+            throw new NotAdmitted(Reason.NOT_JOINED, name);
         }
         if (known.stream().anyMatch(subject -> subject.user().equals(name))) {
             throw new NotAdmitted(Reason.NAME_TAKEN, name);
@@ -61,11 +113,13 @@ record Subject(
         return name;
     }
 
-    private boolean mayBe(DirectoryPerson person, List<Subject> known) {
-        return !groups.isEmpty()
-                && (mail.isEmpty() || person.mail().isEmpty() || mail.equalsIgnoreCase(person.mail()))
-                && known.stream()
-                        .noneMatch(other ->
-                                other.user().equals(user) && other.source().equals(person.source()));
+    /** Returns the subject of the same name whose account has no subject of this person's source yet. */
+    static Optional<Subject> namesake(DirectoryPerson person, List<Subject> known) {
+        Optional<String> name = DirectoryPerson.idOf(person.name());
+        return known.stream()
+                .filter(subject -> name.equals(Optional.of(subject.name)) && !subject.groups.isEmpty())
+                .filter(subject -> known.stream()
+                        .noneMatch(other -> other.user.equals(subject.user) && other.source.equals(person.source())))
+                .findFirst();
     }
 }

@@ -14,8 +14,8 @@ import org.springframework.context.annotation.Configuration;
 class LdapConfiguration {
 
     @Bean
-    LdapDirectory ldapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets) {
-        return new LdapDirectory(settings, sso, secrets);
+    LdapDirectory ldapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets, Clock clock) {
+        return new LdapDirectory(settings, sso, secrets, clock);
     }
 
     @Bean

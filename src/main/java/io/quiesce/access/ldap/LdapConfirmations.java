@@ -2,8 +2,8 @@ package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.DirectoryAccounts;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.DirectoryRefusal;
 import io.quiesce.basics.DaemonThreads;
+import io.quiesce.refusal.RequestRefused;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,7 @@ final class LdapConfirmations implements AutoCloseable {
     private void attempt(Runnable work) {
         try {
             work.run();
-        } catch (DirectoryRefusal unavailable) {
+        } catch (RequestRefused unavailable) {
             // the reason is logged already, and the accounts lapse by themselves
         } catch (RuntimeException e) {
             if (!thread.isShutdown()) {

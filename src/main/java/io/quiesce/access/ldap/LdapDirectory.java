@@ -1,24 +1,28 @@
 package io.quiesce.access.ldap;
 
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.Memberships;
 import io.quiesce.access.directory.PasswordDirectory;
 import io.quiesce.access.directory.SsoSettings;
 import io.quiesce.access.directory.WrongSsoSetting;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.secrets.SecretFetcher;
 import io.quiesce.secrets.SecretUnavailable;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
@@ -43,13 +47,14 @@ final class LdapDirectory implements PasswordDirectory {
 
     static final String SOURCE = "ldap";
 
-    /** A silent server holds each login's thread until the timeout. Local logins need the others of the 200. */
+    /** A silent server holds each login's thread until the timeout. Local logins need the other threads. */
     static final int MAX_LOGINS = 32;
 
     private static final Logger log = LoggerFactory.getLogger(LdapDirectory.class);
 
     private final LdapSettings settings;
     private final SecretFetcher secrets;
+    private final Clock clock;
     private final LdapConnections connections;
     private final LdapName userBase;
     private final Map<LdapName, Set<String>> mapping = new HashMap<>();
@@ -57,7 +62,8 @@ final class LdapDirectory implements PasswordDirectory {
     private final AtomicReference<String> trouble = new AtomicReference<>("");
     private final Set<LdapName> missingGroups = ConcurrentHashMap.newKeySet();
 
-    LdapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets) {
+    LdapDirectory(LdapSettings settings, SsoSettings sso, SecretFetcher secrets, Clock clock) {
+        this.clock = clock;
         this.settings = settings;
         this.secrets = secrets;
         if (settings.url().isEmpty()) {
@@ -84,14 +90,23 @@ final class LdapDirectory implements PasswordDirectory {
     @Override
     public Answer check(String name, String password) {
         if (!logins.tryAcquire()) {
-            throw DirectoryRefusal.unavailable();
+            throw unavailable();
         }
         try {
             return connected(directory -> {
                 Optional<Entry> entry = find(directory, settings.nameAttribute(), name);
-                return new Answer(
-                        entry.isPresent(),
-                        entry.filter(found -> binds(found.dn(), password)).map(Entry::person));
+                if (entry.isEmpty() || !binds(entry.get().dn(), password)) {
+                    return new Answer(entry.isPresent(), Optional.empty());
+                }
+                // OpenLDAP shows a lock that has run out until the next successful bind
+                boolean mayBeStale = entry.get().person().standing().isLocked();
+                Optional<Entry> current = mayBeStale
+                        ? find(
+                                directory,
+                                settings.idAttribute(),
+                                idOf(entry.get().person().subject()))
+                        : entry;
+                return new Answer(true, current.map(Entry::person));
             });
         } finally {
             logins.release();
@@ -101,7 +116,7 @@ final class LdapDirectory implements PasswordDirectory {
     /**
      * Returns the people who still exist, by their subjects.
      *
-     * @throws DirectoryRefusal if that cannot be told for all of them
+     * @throws RequestRefused if that cannot be told for all of them
      */
     Map<String, DirectoryPerson> lookUp(Collection<String> subjects) {
         return connected(directory -> {
@@ -109,12 +124,17 @@ final class LdapDirectory implements PasswordDirectory {
             directory.getAttributes(userBase, new String[0]);
             Map<String, DirectoryPerson> people = new HashMap<>();
             for (String subject : subjects) {
-                boolean binary = connections.hasBinaryIds() && subject.matches("(\\p{XDigit}{2})+");
-                find(directory, settings.idAttribute(), binary ? HexFormat.of().parseHex(subject) : subject)
+                find(directory, settings.idAttribute(), idOf(subject))
                         .ifPresent(entry -> people.put(subject, entry.person()));
             }
             return people;
         });
+    }
+
+    private Object idOf(String subject) {
+        return connections.hasBinaryIds() && subject.matches("(\\p{XDigit}{2})+")
+                ? HexFormat.of().parseHex(subject)
+                : subject;
     }
 
     private boolean binds(LdapName dn, String password) {
@@ -130,7 +150,10 @@ final class LdapDirectory implements PasswordDirectory {
     }
 
     private Optional<Entry> find(DirContext directory, String attribute, Object value) throws NamingException {
-        String[] wanted = {settings.idAttribute(), settings.nameAttribute(), "givenName", "sn", "mail"};
+        String[] wanted = Stream.concat(
+                        Stream.of(settings.idAttribute(), settings.nameAttribute(), "givenName", "sn", "mail"),
+                        LdapStanding.ATTRIBUTES.stream())
+                .toArray(String[]::new);
         String filter = "(&%s(%s={0}))".formatted(settings.userFilter(), attribute);
         List<SearchResult> found =
                 all(directory.search(userBase, filter, new Object[] {value}, of(SearchControls.SUBTREE_SCOPE, wanted)));
@@ -159,28 +182,56 @@ final class LdapDirectory implements PasswordDirectory {
                 first(entry, "givenName"),
                 first(entry, "sn"),
                 first(entry, "mail"),
-                groups(directory, dn, name));
+                // administrators maintain the addresses of a directory
+                true,
+                memberships(directory, dn, name),
+                new LdapStanding(key -> first(entry, key)).at(clock.instant()));
         return Optional.of(new Entry(new LdapName(dn), person));
     }
 
     /** Asks each mapped group. So a group of the same name elsewhere grants nothing, and no size limit applies. */
-    private Set<String> groups(DirContext directory, String dn, String name) throws NamingException {
-        Set<String> groups = new HashSet<>();
+    private Memberships memberships(DirContext directory, String dn, String name) throws NamingException {
+        Map<String, Set<String>> granted = new HashMap<>();
+        Map<String, Set<String>> unanswered = new HashMap<>();
         for (Map.Entry<LdapName, Set<String>> group : mapping.entrySet()) {
+            String key = group.getKey().toString().toLowerCase(Locale.ROOT);
             try {
-                Object[] member = {dn, name};
-                if (!all(directory.search(
-                                group.getKey(), settings.groupFilter(), member, of(SearchControls.OBJECT_SCOPE)))
-                        .isEmpty()) {
-                    groups.addAll(group.getValue());
+                if (hasMember(directory, group.getKey(), dn, name)) {
+                    granted.put(key, group.getValue());
                 }
-            } catch (NameNotFoundException missing) {
+                missingGroups.remove(group.getKey());
+            } catch (NameNotFoundException | PartialResultException elsewhere) {
+                unanswered.put(key, group.getValue());
                 if (missingGroups.add(group.getKey())) {
-                    log.warn("The directory has no group {}, which quiesce.sso.groups names", group.getKey());
+                    log.warn(
+                            "The directory {} {}, which quiesce.sso.groups names. Its former members are not confirmed until that is corrected",
+                            elsewhere instanceof PartialResultException
+                                    ? "refers to another server for the group"
+                                    : "has no group",
+                            group.getKey());
                 }
             }
         }
-        return groups;
+        return new Memberships(granted, unanswered);
+    }
+
+    /** @throws PartialResultException if the server refers to another one */
+    private boolean hasMember(DirContext directory, LdapName group, String dn, String name) throws NamingException {
+        // JNDI asks for a referral object as if it were an ordinary entry
+        String filter = "(|(objectClass=referral)%s)".formatted(settings.groupFilter());
+        NamingEnumeration<SearchResult> found = directory.search(
+                group, filter, new Object[] {dn, name}, of(SearchControls.OBJECT_SCOPE, "objectClass"));
+        try {
+            if (!found.hasMore()) {
+                return false;
+            }
+            if (values(found.next(), "objectClass").stream().anyMatch("referral"::equalsIgnoreCase)) {
+                throw new PartialResultException(group.toString());
+            }
+            return true;
+        } finally {
+            found.close();
+        }
     }
 
     private <T> T connected(Search<T> search) {
@@ -201,10 +252,16 @@ final class LdapDirectory implements PasswordDirectory {
                         settings.url(),
                         why);
             }
-            throw DirectoryRefusal.unavailable();
+            throw unavailable();
         } finally {
             LdapUtils.closeContext(directory);
         }
+    }
+
+    private static RequestRefused unavailable() {
+        return new RequestRefused(
+                RequestRefused.Kind.UNAVAILABLE,
+                "The directory is not available, so your password was not checked. Local accounts still work.");
     }
 
     private String why(Exception failure, boolean connecting) {

@@ -1,6 +1,8 @@
 package io.quiesce.access.oidc;
 
 import io.quiesce.access.directory.DirectoryPerson;
+import io.quiesce.access.directory.DirectoryPerson.Standing;
+import io.quiesce.access.directory.Memberships;
 import io.quiesce.access.directory.SsoSettings;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** What the provider says about a person. Pure. */
 record Claims(Map<String, Object> values) {
 
+    private static final String GROUPS = "groups";
+
     DirectoryPerson person(OidcSettings oidc, SsoSettings sso) {
         return new DirectoryPerson(
                 oidc.issuer(),
@@ -18,7 +22,23 @@ record Claims(Map<String, Object> values) {
                 text("given_name"),
                 text("family_name"),
                 text("email"),
-                sso.groupsOfClaims(texts(oidc.groupsClaim())));
+                // some providers send it as a text
+                "true".equals(String.valueOf(find("email_verified"))),
+                memberships(oidc.groupsClaim(), sso),
+                Standing.GOOD);
+    }
+
+    private Memberships memberships(String claim, SsoSettings sso) {
+        if (omitsGroups(claim)) {
+            return new Memberships(Map.of(), Map.of(GROUPS, sso.groups().keySet()));
+        }
+        return new Memberships(Map.of(GROUPS, sso.groupsOfClaims(texts(claim))), Map.of());
+    }
+
+    /** Entra ID sends one of these markers in place of a list of groups that is too long. */
+    boolean omitsGroups(String claim) {
+        boolean isElsewhere = values.get("_claim_names") instanceof Map<?, ?> names && names.containsKey(claim);
+        return !has(claim) && (isElsewhere || (claim.equals(GROUPS) && has("hasgroups")));
     }
 
     boolean has(String name) {

@@ -148,8 +148,13 @@ final class Confirmations implements AutoCloseable {
                 .orElse(token);
         Row renewed = tokens.encrypt(row.subject(), current, clientSecret);
         if (tokens.replace(row, renewed, next())) {
-            DirectoryPerson person =
-                    provider.claims(row.subject(), answer.get()).person(settings, sso);
+            Claims claims = provider.claims(row.subject(), answer.get());
+            if (claims.omitsGroups(settings.groupsClaim())) {
+                throw new OidcFailure(
+                        Reason.INVALID_RESPONSE,
+                        "the provider omits the groups because there are too many; map app roles instead");
+            }
+            DirectoryPerson person = claims.person(settings, sso);
             accounts.confirm(person, asked);
             if (person.groups().isEmpty()) {
                 tokens.delete(renewed);

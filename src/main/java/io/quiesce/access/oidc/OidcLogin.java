@@ -94,10 +94,12 @@ public final class OidcLogin {
             request.getSession().setAttribute(ID_TOKEN, identified.idToken);
             events.succeeded(Door.OIDC, user);
         } catch (OidcFailure failure) {
-            if (failure.reason() == Reason.INVALID_RESPONSE || failure.reason() == Reason.DENIED_BY_PROVIDER) {
+            // anybody can cause this, so the server's log folds repeats as the audit log does
+            boolean isNew = events.failed(Door.OIDC, "", failure.reason());
+            if (isNew
+                    && (failure.reason() == Reason.INVALID_RESPONSE || failure.reason() == Reason.DENIED_BY_PROVIDER)) {
                 log.warn("A login by OpenID Connect failed: {}", failure.getMessage());
             }
-            events.failed(Door.OIDC, "", failure.reason());
             throw failure;
         }
     }
@@ -134,7 +136,9 @@ public final class OidcLogin {
         try {
             user = accounts.admit(person);
         } catch (NotAdmitted refused) {
-            if (!identified.claims.has(settings.groupsClaim())) {
+            if (identified.claims.omitsGroups(settings.groupsClaim())) {
+                log.warn("The provider omits the groups of '{}' because there are too many", person.name());
+            } else if (!identified.claims.has(settings.groupsClaim())) {
                 log.warn("The provider sent no claim '{}' for '{}'", settings.groupsClaim(), person.name());
             }
             events.failed(Door.OIDC, person.name(), refused.reason());

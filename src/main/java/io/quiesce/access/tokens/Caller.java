@@ -1,11 +1,11 @@
 package io.quiesce.access.tokens;
 
-import io.quiesce.access.WorkGroup;
+import io.quiesce.basics.Administrators;
 import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.refusal.RequestRefused;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
-import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 
@@ -20,7 +20,7 @@ record Caller(String login, Set<String> groups, boolean byToken) {
     }
 
     boolean isAdministrator() {
-        return groups.contains(WorkGroup.ADMINISTRATOR.id()) || groups.contains(Groups.CAMUNDA_ADMIN);
+        return Administrators.isOne(groups);
     }
 
     /** Whether the caller may see and revoke the tokens of this owner. */
@@ -45,6 +45,6 @@ record Caller(String login, Set<String> groups, boolean byToken) {
         return serviceAccounts.contains(owner)
                 ? Optional.empty()
                 : Optional.of("'%s' is not in the group '%s'. People make their tokens themselves."
-                        .formatted(owner, ServiceAccounts.GROUP));
+                        .formatted(RequestRefused.quoted(owner), ServiceAccounts.GROUP));
     }
 }

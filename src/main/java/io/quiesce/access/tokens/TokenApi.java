@@ -1,7 +1,6 @@
 package io.quiesce.access.tokens;
 
 import io.quiesce.api.IssuedToken;
-import io.quiesce.api.Refusal;
 import io.quiesce.api.Routes;
 import io.quiesce.api.TokenEntry;
 import io.quiesce.api.TokenRequest;
@@ -10,10 +9,8 @@ import io.swagger.v3.oas.annotations.security.SecurityRequirement;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.DeleteMapping;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -50,12 +47,5 @@ final class TokenApi {
     @DeleteMapping(Routes.TOKEN)
     TokenEntry revokeToken(@PathVariable String tokenId, Authentication login) {
         return tokens.revoke(Caller.of(login), tokenId);
-    }
-
-    @ExceptionHandler
-    ResponseEntity<Refusal> refused(TokenRefused refused) {
-        return ResponseEntity.status(refused.status())
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(new Refusal(refused.status().getReasonPhrase().replace(" ", ""), refused.sentence()));
     }
 }

@@ -2,6 +2,8 @@ package io.quiesce.access.tokens;
 
 import io.quiesce.api.IssuedToken;
 import io.quiesce.api.TokenRequest;
+import io.quiesce.refusal.RequestRefused;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.security.core.Authentication;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -39,7 +41,7 @@ final class TokenPage {
         try {
             IssuedToken issued = tokens.issue(caller, request);
             return page(caller, emptyForm()).addObject("issued", issued);
-        } catch (TokenRefused refused) {
+        } catch (RequestRefused refused) {
             return refusal(page(caller, request), refused);
         }
     }
@@ -50,7 +52,7 @@ final class TokenPage {
         try {
             tokens.revoke(caller, id);
             return new ModelAndView("redirect:/tokens");
-        } catch (TokenRefused refused) {
+        } catch (RequestRefused refused) {
             return refusal(page(caller, emptyForm()), refused);
         }
     }
@@ -70,8 +72,8 @@ final class TokenPage {
                 .addObject("longestName", Tokens.MAX_NAME);
     }
 
-    private static ModelAndView refusal(ModelAndView page, TokenRefused refused) {
-        page.setStatus(refused.status());
+    private static ModelAndView refusal(ModelAndView page, RequestRefused refused) {
+        page.setStatus(HttpStatusCode.valueOf(refused.status()));
         return page.addObject("refusal", refused.sentence());
     }
 }

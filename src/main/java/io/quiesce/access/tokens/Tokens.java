@@ -9,6 +9,7 @@ import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.Sha256;
+import io.quiesce.refusal.RequestRefused;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.DateTimeException;
@@ -21,9 +22,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -67,7 +68,7 @@ public final class Tokens {
     public Optional<TokenUse> use(String secret) {
         return rows.withHash(Sha256.of(secret))
                 .filter(row -> state(row) == State.active)
-                .map(row -> new TokenUse(row.id(), row.owner()));
+                .map(row -> new TokenUse(row.id(), row.name(), row.owner()));
     }
 
     /** Returns the owner of a token, also if it has ended. */
@@ -93,14 +94,14 @@ public final class Tokens {
         return caller.isAdministrator() ? owners.serviceAccounts() : List.of();
     }
 
-    /** @throws TokenRefused if the caller may not, or a value is wrong */
+    /** @throws RequestRefused if the caller may not, or a value is wrong */
     IssuedToken issue(Caller caller, TokenRequest request) {
         String owner = Optional.ofNullable(request.owner())
                 .filter(name -> !name.isEmpty())
                 .orElse(caller.login());
         caller.mayNotIssueFor(owner, serviceAccounts(caller)).ifPresent(why -> {
             audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, caller.login(), "Was refused: " + why));
-            throw new TokenRefused(HttpStatus.FORBIDDEN, why);
+            throw RequestRefused.notAllowed(why).asRecorded();
         });
         String name = name(Objects.toString(request.name(), "").strip());
         Instant end = endOfDay(Objects.toString(request.until(), ""));
@@ -118,19 +119,31 @@ public final class Tokens {
         return new IssuedToken(entry(row), secret);
     }
 
-    /** @throws TokenRefused if the caller manages no such token */
+    /** @throws RequestRefused if the caller manages no such token */
     TokenEntry revoke(Caller caller, String id) {
         Optional<Row> found = rows.withId(id);
         found.filter(token -> !caller.manages(token.owner()))
                 .ifPresent(token -> audit.recordAtOnce(event(AuditKind.REFUSED, caller, "Tried to revoke", token)));
-        Row row = found.filter(token -> caller.manages(token.owner()))
-                .orElseThrow(() -> new TokenRefused(HttpStatus.NOT_FOUND, "You have no token '%s'.".formatted(id)));
+        Row row = found.filter(token -> caller.manages(token.owner())).orElseThrow(() -> new RequestRefused(
+                        RequestRefused.Kind.UNKNOWN, "You have no token '%s'.".formatted(RequestRefused.quoted(id)))
+                .asRecorded());
         transaction.executeWithoutResult(status -> {
             if (rows.revoke(id, caller.login(), clock.instant())) {
                 audit.record(event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row));
             }
         });
         return entry(rows.withId(id).orElseThrow());
+    }
+
+    /** Revokes the tokens of a login that becomes a service account or ceases to be one, so that none comes back. */
+    public void revokeAllOf(String owner, String person) {
+        Caller caller = new Caller(person, Set.of(), false);
+        for (Row row : rows.notEndedBy(clock.instant())) {
+            if (row.owner().equals(owner) && rows.revoke(row.id(), person, clock.instant())) {
+                audit.record(
+                        event(AuditKind.TOKEN_REVOKED, caller, "Revoked", row).with("cause", "service-account"));
+            }
+        }
     }
 
     private static AuditEvent event(AuditKind kind, Caller caller, String verb, Row token) {
@@ -150,10 +163,9 @@ public final class Tokens {
 
     private static String name(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new TokenRefused(
-                    HttpStatus.BAD_REQUEST,
+            throw RequestRefused.wrong(
                     "The name is '%s', expected 1 to %d letters, digits, spaces, dots, hyphens or underscores."
-                            .formatted(name, MAX_NAME));
+                            .formatted(RequestRefused.quoted(name), MAX_NAME));
         }
         return name;
     }
@@ -167,9 +179,8 @@ public final class Tokens {
         } catch (DateTimeException noDay) {
             // refused below
         }
-        throw new TokenRefused(
-                HttpStatus.BAD_REQUEST,
-                "The last day ('until') is '%s', expected one from %s to %s.".formatted(until, today(), latestDay()));
+        throw RequestRefused.wrong("The last day ('until') is '%s', expected one from %s to %s."
+                .formatted(RequestRefused.quoted(until), today(), latestDay()));
     }
 
     private void requireRoom(String owner, String name) {
@@ -178,13 +189,11 @@ public final class Tokens {
                 .map(Row::name)
                 .toList();
         if (active.contains(name)) {
-            throw new TokenRefused(
-                    HttpStatus.CONFLICT,
+            throw RequestRefused.notNow(
                     "%s has a token '%s' already. Revoke it, or choose another name.".formatted(owner, name));
         }
         if (active.size() >= MAX_ACTIVE) {
-            throw new TokenRefused(
-                    HttpStatus.CONFLICT,
+            throw RequestRefused.notNow(
                     "%s has %d active tokens, which is the limit. Revoke one.".formatted(owner, active.size()));
         }
     }

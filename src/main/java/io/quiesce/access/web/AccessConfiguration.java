@@ -4,7 +4,6 @@ import static jakarta.servlet.DispatcherType.ASYNC;
 import static jakarta.servlet.DispatcherType.ERROR;
 import static jakarta.servlet.DispatcherType.FORWARD;
 
-import io.quiesce.access.AccessRefusal;
 import io.quiesce.access.AccessSettings;
 import io.quiesce.access.AllTasks;
 import io.quiesce.access.CommentsOfVisibleTasks;
@@ -29,17 +28,21 @@ import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.refusal.RefusalBody;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationService;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
+import org.camunda.bpm.engine.ProcessEngines;
 import org.camunda.bpm.engine.authorization.Groups;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.security.SecurityProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.filter.OrderedFormContentFilter;
 import org.springframework.boot.web.servlet.filter.OrderedRequestContextFilter;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -104,6 +107,7 @@ class AccessConfiguration {
         "/readiness",
         "/clusters/check",
         "/tokens/**",
+        "/accounts/**",
         Routes.ROOT + "/**",
         "/login",
         OidcLogin.BEGIN,
@@ -160,7 +164,8 @@ class AccessConfiguration {
 
     /** Runs before the first request. Without an administrator, Camunda's setup page lets anybody create one. */
     @Bean
-    SmartInitializingSingleton firstPeople(ProcessEngine engine, AuditLog audit, AccessSettings settings) {
+    SmartInitializingSingleton firstPeople(
+            ProcessEngine engine, AuditLog audit, AccessSettings settings, DirectoryAccounts accounts) {
         return () -> {
             IdentityService identities = engine.getIdentityService();
             Rights rights = new Rights(identities, engine.getAuthorizationService());
@@ -168,6 +173,7 @@ class AccessConfiguration {
             rights.establishGroup(Groups.CAMUNDA_ADMIN, "Camunda administrators", "the same as Administrators");
             rights.establishGroup(ServiceAccounts.GROUP, "Service accounts", "programs; never one of two people");
             rights.letEverybodyRead(AllTasks.establish(engine.getFilterService(), engine.getTaskService()));
+            accounts.regroupDoubtfulAccounts();
             People people =
                     new People(identities, engine.getManagementService(), LoginsFile.orTerminal(settings.loginsFile()));
             if (settings.lab()) {
@@ -189,6 +195,29 @@ class AccessConfiguration {
     FilterRegistrationBean<BodyLimit> bodyLimit() {
         var filter = new FilterRegistrationBean<>(new BodyLimit());
         filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return filter;
+    }
+
+    /** Runs right after Spring Security, which has found the login and has not read the body. */
+    @Bean
+    FilterRegistrationBean<Admission> admission(ObjectProvider<ProcessEngine> engine, ObjectProvider<AuditLog> audit) {
+        var filter = new FilterRegistrationBean<>(new Admission(engine::getObject, audit::getObject));
+        filter.setOrder(SecurityProperties.DEFAULT_FILTER_ORDER + 1);
+        return filter;
+    }
+
+    /** Spring's own would read the form of a PUT or DELETE before {@link #admission}. */
+    @Bean
+    OrderedFormContentFilter formContentFilter() {
+        OrderedFormContentFilter filter = new OrderedFormContentFilter();
+        filter.setOrder(SecurityProperties.DEFAULT_FILTER_ORDER + 2);
+        return filter;
+    }
+
+    @Bean
+    FilterRegistrationBean<SessionLimits> sessionLimits() {
+        var filter = new FilterRegistrationBean<>(new SessionLimits(ProcessEngines.NAME_DEFAULT));
+        filter.setOrder(SecurityProperties.DEFAULT_FILTER_ORDER - 1);
         return filter;
     }
 
@@ -247,7 +276,8 @@ class AccessConfiguration {
 
     @Bean
     @Order(2)
-    SecurityFilterChain open(HttpSecurity http, AccessSettings settings, ProcessEngine engine, EngineLogin login)
+    SecurityFilterChain open(
+            HttpSecurity http, AccessSettings settings, ProcessEngine engine, EngineLogin login, LoginEvents events)
             throws Exception {
         Stream<String> always = Stream.of("/camunda/**", "/camunda", "/assets/**", "/favicon.ico", "/error");
         Stream<String> inLab = settings.lab() ? Stream.of("/lab", "/lab/**") : Stream.empty();
@@ -264,7 +294,7 @@ class AccessConfiguration {
                         .anyRequest()
                         .permitAll())
                 .addFilterBefore(new SecureCookieFilter(), AuthorizationFilter.class)
-                .addFilterBefore(new SessionEndFilter(engine, login), AuthorizationFilter.class)
+                .addFilterBefore(new SessionEndFilter(engine, login, events), AuthorizationFilter.class)
                 .addFilterBefore(new PageTokenFilter(), AuthorizationFilter.class)
                 .build();
     }
@@ -272,7 +302,12 @@ class AccessConfiguration {
     @Bean
     @Order(3)
     SecurityFilterChain pages(
-            HttpSecurity http, EngineLogin login, IdentityService identities, OpenStreams lines, ProcessEngine engine)
+            HttpSecurity http,
+            EngineLogin login,
+            IdentityService identities,
+            OpenStreams lines,
+            ProcessEngine engine,
+            LoginEvents events)
             throws Exception {
         return withBasicLogin(http, login, LoginFirst.PAGES)
                 .securityMatcher(paths(OUR_PAGES))
@@ -288,7 +323,7 @@ class AccessConfiguration {
                         .anyRequest()
                         .authenticated())
                 .addFilterBefore(new SameOriginFilter(), BasicAuthenticationFilter.class)
-                .addFilterBefore(new SessionEndFilter(engine, login), BasicAuthenticationFilter.class)
+                .addFilterBefore(new SessionEndFilter(engine, login, events), BasicAuthenticationFilter.class)
                 .addFilterAfter(new WebappSessionFilter(login, engine.getName()), BasicAuthenticationFilter.class)
                 .addFilterAfter(new EngineIdentityFilter(identities, lines), AuthorizationFilter.class)
                 .build();
@@ -303,12 +338,10 @@ class AccessConfiguration {
     SecurityFilterChain monitoring(HttpSecurity http, EngineLogin login) throws Exception {
         return withBasicLogin(http, login, LoginFirst.REST)
                 .securityMatcher(paths("/actuator/health", "/actuator/health/**", "/actuator/prometheus"))
-                .exceptionHandling(
-                        refused -> refused.accessDeniedHandler((request, response, why) -> AccessRefusal.write(
-                                response,
-                                HttpStatus.FORBIDDEN.value(),
-                                "Forbidden",
-                                "Only operators, approvers, auditors and administrators may look at this.")))
+                .exceptionHandling(refused -> refused.accessDeniedHandler((request, response, why) -> RefusalBody.write(
+                        response,
+                        HttpStatus.FORBIDDEN,
+                        "Only operators, approvers, auditors and administrators may look at this.")))
                 .authorizeHttpRequests(requests -> requests.dispatcherTypeMatchers(ERROR, FORWARD)
                         .permitAll()
                         .requestMatchers(AccessConfiguration::isProbe)
@@ -367,7 +400,7 @@ class AccessConfiguration {
         return (request, response, denied) -> {
             audit.recordAtOnce(AuditEvent.of(AuditKind.REFUSED, request.getRemoteUser(), "Was refused: " + why)
                     .with("request", request.getMethod() + " " + request.getRequestURI()));
-            AccessRefusal.write(response, HttpStatus.FORBIDDEN.value(), "Forbidden", why);
+            RefusalBody.write(response, HttpStatus.FORBIDDEN, why);
         };
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.access.web;
 
-import io.quiesce.access.AccessRefusal;
+import io.quiesce.refusal.RefusalBody;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletException;
@@ -48,17 +48,16 @@ final class BodyLimit extends OncePerRequestFilter {
     }
 
     /** Other routes can end in the same words, such as that of a variable named {@code create}. They take JSON. */
-    private static boolean isDeployment(HttpServletRequest request) {
+    static boolean isDeployment(HttpServletRequest request) {
         String type = Objects.requireNonNullElse(request.getContentType(), "");
         return request.getRequestURI().matches(".*/deployment/create/?")
                 && type.regionMatches(true, 0, "multipart/", 0, "multipart/".length());
     }
 
     private static void refuse(HttpServletResponse response, String bytes, DataSize limit) throws IOException {
-        AccessRefusal.write(
+        RefusalBody.write(
                 response,
-                HttpStatus.PAYLOAD_TOO_LARGE.value(),
-                "PayloadTooLarge",
+                HttpStatus.PAYLOAD_TOO_LARGE,
                 "The request has %s bytes, expected at most %d MiB. Nothing was done."
                         .formatted(bytes, limit.toMegabytes()));
     }

@@ -1,14 +1,14 @@
 package io.quiesce.access.web;
 
 import io.quiesce.access.PasswordLogins;
-import io.quiesce.access.TooManyLogins;
 import io.quiesce.access.directory.DirectoryAccounts;
-import io.quiesce.access.directory.DirectoryRefusal;
 import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.LoginEvents.Door;
 import io.quiesce.access.directory.LoginEvents.Failure;
 import io.quiesce.access.tokens.TokenUse;
 import io.quiesce.access.tokens.Tokens;
+import io.quiesce.audit.AuditLog;
+import io.quiesce.refusal.RequestRefused;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -85,11 +85,12 @@ final class EngineLogin implements AuthenticationProvider {
 
     private Optional<Authentication> tokenLogin(String secret, Predicate<String> isExpected) {
         Optional<TokenUse> use = tokens.use(secret).filter(token -> isExpected.test(token.owner()));
-        if (use.isEmpty() || hasLapsed(use.get().owner())) {
+        if (use.isEmpty() || accounts.pausesTokens(use.get().owner())) {
             Failure why = use.isEmpty() ? Failure.TOKEN_NOT_ACTIVE : Failure.NOT_CONFIRMED;
             events.failed(Door.TOKEN, tokens.ownerOf(secret).orElse(""), why);
             return Optional.empty();
         }
+        AuditLog.nameToken(use.get().id(), use.get().name());
         events.succeeded(Door.TOKEN, use.get().owner());
         AbstractAuthenticationToken owner = authenticated(use.get().owner());
         owner.setDetails(use.get());
@@ -109,7 +110,7 @@ final class EngineLogin implements AuthenticationProvider {
                     .logIn(Door.BASIC, typed, secret)
                     .map(this::authenticated)
                     .orElseThrow(() -> new BadCredentialsException("unknown login or wrong password"));
-        } catch (TooManyLogins | DirectoryRefusal refused) {
+        } catch (RequestRefused refused) {
             throw new InternalAuthenticationServiceException(String.valueOf(refused.getMessage()), refused);
         }
     }

@@ -1,9 +1,7 @@
 package io.quiesce.access.web;
 
-import io.quiesce.access.AccessRefusal;
-import io.quiesce.access.LoginThrottle;
-import io.quiesce.access.TooManyLogins;
-import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.refusal.RefusalBody;
+import io.quiesce.refusal.RequestRefused;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -29,23 +27,13 @@ enum LoginFirst implements AuthenticationEntryPoint {
     private static final String WRONG = "The login was refused: unknown name or wrong password.";
     private static final String NO_TOKEN =
             "The token was refused: it is unknown, expired or revoked, or the login of its owner has changed or lapsed.";
-    private static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
+    static final String ENDED = "You are not logged in, or your session has ended. Log in again, then repeat.";
 
     @Override
     public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException why)
             throws IOException {
-        if (why.getCause() instanceof TooManyLogins) {
-            response.setHeader(HttpHeaders.RETRY_AFTER, Long.toString(LoginThrottle.MAX_PAUSE.toSeconds()));
-            AccessRefusal.write(
-                    response, HttpStatus.TOO_MANY_REQUESTS.value(), "TooManyRequests", TooManyLogins.SENTENCE);
-            return;
-        }
-        if (why.getCause() instanceof DirectoryRefusal refused) {
-            AccessRefusal.write(
-                    response,
-                    refused.getStatus().getStatusCode(),
-                    "DirectoryRefusal",
-                    String.valueOf(refused.getMessage()));
+        if (why.getCause() instanceof RequestRefused refused) {
+            RefusalBody.write(response, refused);
             return;
         }
         if (this == PAGES && opensPage(request)) {
@@ -57,7 +45,7 @@ enum LoginFirst implements AuthenticationEntryPoint {
         }
         String refusal = why instanceof EngineLogin.TokenNotActive ? NO_TOKEN : WRONG;
         String message = request.getHeader(HttpHeaders.AUTHORIZATION) == null ? ENDED : refusal;
-        AccessRefusal.write(response, HttpServletResponse.SC_UNAUTHORIZED, "Unauthorized", message);
+        RefusalBody.write(response, HttpStatus.UNAUTHORIZED, message);
     }
 
     private static boolean isBrowser(HttpServletRequest request) {

@@ -1,13 +1,10 @@
 package io.quiesce.access.web;
 
-import io.quiesce.access.TooManyLogins;
-import io.quiesce.access.directory.DirectoryRefusal;
+import io.quiesce.access.directory.LoginEvents;
 import io.quiesce.access.directory.NotAdmitted;
 import io.quiesce.access.oidc.OidcFailure;
 import io.quiesce.access.oidc.OidcLogin;
-import io.quiesce.audit.AuditEvent;
-import io.quiesce.audit.AuditKind;
-import io.quiesce.audit.AuditLog;
+import io.quiesce.refusal.RequestRefused;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
@@ -40,22 +37,25 @@ final class LoginPage {
 
     private static final Pattern NOT_IN_ADDRESS = Pattern.compile("[^\\w%/?#&=+.~:;,@!$'()*-]+");
 
+    /** A session without a login keeps the target. */
+    private static final int MAX_TARGET = 1_000;
+
     private final ProcessEngine engine;
     private final EngineLogin login;
     private final Optional<OidcLogin> oidc;
-    private final AuditLog audit;
+    private final LoginEvents events;
     private final boolean lab;
 
     LoginPage(
             ProcessEngine engine,
             EngineLogin login,
             Optional<OidcLogin> oidc,
-            AuditLog audit,
+            LoginEvents events,
             @Value("${quiesce.lab:false}") boolean lab) {
         this.engine = engine;
         this.login = login;
         this.oidc = oidc;
-        this.audit = audit;
+        this.events = events;
         this.lab = lab;
     }
 
@@ -75,8 +75,8 @@ final class LoginPage {
         Optional<String> id;
         try {
             id = login.passwordLogin(user, password);
-        } catch (TooManyLogins | DirectoryRefusal refused) {
-            response.setStatus(refused.getStatus().getStatusCode());
+        } catch (RequestRefused refused) {
+            response.setStatus(refused.status());
             return page(to, String.valueOf(refused.getMessage()), model);
         }
         if (id.isEmpty()) {
@@ -130,8 +130,7 @@ final class LoginPage {
         Optional<String> person = WebappSessionFilter.personIn(session, engine.getName());
         Optional<String> idToken = oidc.flatMap(provider -> provider.idTokenIn(session));
         session.invalidate();
-        person.ifPresent(user -> audit.recordAtOnce(
-                AuditEvent.of(AuditKind.LOGOUT, user, "Logged out").with("address", request.getRemoteAddr())));
+        person.ifPresent(events::loggedOut);
         if (idToken.isEmpty()) {
             return "redirect:/login";
         }
@@ -173,7 +172,10 @@ final class LoginPage {
 
     /** Returns the target if it is a local path, or else the front page. This prevents an open redirect. */
     static String localPath(String to) {
-        boolean plain = to.startsWith("/") && !to.startsWith("//") && to.chars().noneMatch(c -> c < ' ' || c == '\\');
+        boolean plain = to.length() <= MAX_TARGET
+                && to.startsWith("/")
+                && !to.startsWith("//")
+                && to.chars().noneMatch(c -> c < ' ' || c == '\\');
         return plain ? to : "/";
     }
 }

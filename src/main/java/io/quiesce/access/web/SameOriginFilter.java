@@ -1,6 +1,6 @@
 package io.quiesce.access.web;
 
-import io.quiesce.access.AccessRefusal;
+import io.quiesce.refusal.RefusalBody;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -36,7 +37,7 @@ final class SameOriginFilter extends OncePerRequestFilter {
         if (READS.contains(request.getMethod()) || isOurs(request)) {
             chain.doFilter(request, response);
         } else {
-            AccessRefusal.write(response, HttpServletResponse.SC_FORBIDDEN, "CrossSiteRequest", REFUSAL);
+            RefusalBody.write(response, HttpStatus.FORBIDDEN, REFUSAL);
         }
     }
 

@@ -1,11 +1,13 @@
 package io.quiesce.access.web;
 
+import io.quiesce.access.directory.LoginEvents;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
+import java.util.Optional;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngine;
 import org.camunda.bpm.engine.identity.User;
@@ -14,7 +16,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Ends the sessions of a person who has a new password, or whose directory account has lapsed. Only the session in
- * which the person changed the password goes on.
+ * which the person changed the password goes on. Records these logouts, and those on Camunda's own route.
  *
  * <p>Each session remembers the hash of the password that was valid at its login.
  */
@@ -28,11 +30,13 @@ final class SessionEndFilter extends OncePerRequestFilter {
     private final IdentityService identities;
     private final String engineName;
     private final EngineLogin login;
+    private final LoginEvents events;
 
-    SessionEndFilter(ProcessEngine engine, EngineLogin login) {
+    SessionEndFilter(ProcessEngine engine, EngineLogin login, LoginEvents events) {
         this.login = login;
         this.identities = engine.getIdentityService();
         this.engineName = engine.getName();
+        this.events = events;
     }
 
     /** Pictures and scripts need no login. */
@@ -47,26 +51,35 @@ final class SessionEndFilter extends OncePerRequestFilter {
         HttpSession before = request.getSession(false);
         boolean changes =
                 request.getMethod().equals("PUT") && request.getRequestURI().endsWith("/credentials");
-        if (before != null
-                && WebappSessionFilter.personIn(before, engineName)
-                        .filter(login::hasLapsed)
-                        .isPresent()) {
+        Optional<String> person = WebappSessionFilter.personIn(before, engineName);
+        if (before != null && (person.filter(login::hasLapsed).isPresent() || hasOldPassword(before))) {
             before.invalidate();
-        } else if (before != null && before.getAttribute(HASH) instanceof String remembered) {
-            if (!remembered.equals(CHANGING) && !remembered.equals(hashOf(before))) {
-                before.invalidate();
-            } else if (changes) {
-                before.setAttribute(HASH, CHANGING);
-            }
+            person.ifPresent(events::wasLoggedOut);
+            person = Optional.empty();
+        } else if (before != null && changes && before.getAttribute(HASH) != null) {
+            before.setAttribute(HASH, CHANGING);
         }
+
         try {
             chain.doFilter(request, response);
+            if (request.getServletPath().startsWith("/camunda/")
+                    && WebappSessionFilter.personIn(request.getSession(false), engineName)
+                            .isEmpty()
+                    && request.getMethod().equals("POST")) {
+                person.ifPresent(events::loggedOut);
+            }
         } finally {
             HttpSession after = request.getSession(false);
             if (after != null && (changes || after.getAttribute(HASH) == null)) {
                 after.setAttribute(HASH, hashOf(after));
             }
         }
+    }
+
+    private boolean hasOldPassword(HttpSession session) {
+        return session.getAttribute(HASH) instanceof String remembered
+                && !remembered.equals(CHANGING)
+                && !remembered.equals(hashOf(session));
     }
 
     /** Null if nobody has logged in, or the login is gone. */

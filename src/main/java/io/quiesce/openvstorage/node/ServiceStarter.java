@@ -65,7 +65,11 @@ public final class ServiceStarter {
         String id = Label.of(repair.verb() == Verb.START ? "start" : "restart", repair.service());
         long commands = repair.verb() == Verb.START ? 1 : 2;
         Duration deadline = MARGIN.plusSeconds(commands * timeoutSeconds(repair.service()));
-        CommandResult result = runner.run(repair.target(), Command.act(id, script(repair), deadline));
+        CommandResult result = runner.run(
+                repair.target(),
+                Command.act(id, script(repair), deadline)
+                        .describedAs((repair.verb() == Verb.START ? "Start" : "Restart") + " the service "
+                                + repair.service()));
         if (result instanceof NotStarted) {
             return new NotRead<>(Reading.endingText(result), result);
         }

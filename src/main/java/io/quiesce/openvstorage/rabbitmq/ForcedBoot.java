@@ -63,8 +63,10 @@ public final class ForcedBoot {
         if (state instanceof NotAllowed notAllowed) {
             return new Read<>(new BootOutcome.BootRefused(notAllowed.why()));
         }
-        CommandResult result =
-                runner.run(node, Command.act("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE));
+        CommandResult result = runner.run(
+                node,
+                Command.act("force-boot-rabbitmq", script(state instanceof BrokerStopped), DEADLINE)
+                        .describedAs("Force RabbitMQ to boot"));
         if (!(result instanceof Exited exited)) {
             return new NotRead<>("whether the boot is forced is not known: " + Reading.endingText(result), result);
         }

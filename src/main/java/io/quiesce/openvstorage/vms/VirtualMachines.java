@@ -130,12 +130,12 @@ public final class VirtualMachines {
 
     /** Asks a machine to shut down, unless it is off; an act. */
     public Reading<MachineStopReply> askToStop(Target target, String name) {
-        return stop(target, Label.of("vm-shutdown", name), name, ASK);
+        return stop(target, Label.of("vm-shutdown", name), name, ASK, "Shut down the virtual machine " + name);
     }
 
     /** Cuts a machine's power, unless it is off; an act, and a person's decision. */
     public Reading<MachineStopReply> destroy(Target target, String name) {
-        return stop(target, Label.of("vm-destroy", name), name, DESTROY);
+        return stop(target, Label.of("vm-destroy", name), name, DESTROY, "Power off the virtual machine " + name);
     }
 
     /**
@@ -145,7 +145,9 @@ public final class VirtualMachines {
     public Reading<MachineStart> start(Target target, String name) {
         String id = Label.of("vm-start", name);
         CommandResult result = runner.run(
-                target, Command.act(id, script(name, MachineStartScript.SCRIPT), MachineStartScript.DEADLINE));
+                target,
+                Command.act(id, script(name, MachineStartScript.SCRIPT), MachineStartScript.DEADLINE)
+                        .describedAs("Start the virtual machine " + name));
         Reading<MachineStart> reading = Reading.of(result, MachineStartScript::read);
         boolean runs =
                 reading.asOptional().filter(start -> start.obstacle().isEmpty()).isPresent();
@@ -155,8 +157,10 @@ public final class VirtualMachines {
         return reading;
     }
 
-    private Reading<MachineStopReply> stop(Target target, String id, String name, String verb) {
-        CommandResult result = runner.run(target, Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE));
+    private Reading<MachineStopReply> stop(Target target, String id, String name, String verb, String purpose) {
+        CommandResult result = runner.run(
+                target,
+                Command.act(id, script(name, UNLESS_OFF + verb), ACT_DEADLINE).describedAs(purpose));
         Reading<MachineStopReply> reading = Reading.of(result, VirtualMachines::answer);
         if (result instanceof Exited && reading instanceof NotRead) {
             // libvirt did not answer: the next attempt shall ask it again

@@ -79,7 +79,8 @@ public final class VPoolProbe {
         Files files = files(target, vpool, run);
         Duration deadline =
                 patience.multipliedBy(5).plus(MOUNT_LIMIT.multipliedBy(2)).plus(MARGIN);
-        Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline);
+        Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline)
+                .describedAsPoll("Write and read a test file on " + vpool.name());
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
             String during = "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed";
@@ -100,7 +101,8 @@ public final class VPoolProbe {
                 + section("mount", MOUNT_LIMIT, "mountpoint", vpool.mount())
                 + removal(vpool, files, patience)
                 + Sections.END;
-        Command command = Command.act(Label.of("vpool-remove", vpool.name()), script, deadline);
+        Command command = Command.act(Label.of("vpool-remove", vpool.name()), script, deadline)
+                .describedAs("Remove the test files from " + vpool.name());
         return Reading.of(runner.run(target, command), VPoolProbe::removed);
     }
 

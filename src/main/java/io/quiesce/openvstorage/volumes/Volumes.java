@@ -90,17 +90,26 @@ public final class Volumes {
 
     /** Makes the snapshot on each volume that the node owns, unless it is there; an act that may be repeated. */
     public Reading<VolumeReport> begin(Target target, List<VPoolAccess> pools, String snapshot) {
-        return act(target, "begin", pools, Map.of("snapshot", checked(snapshot, NAME)));
+        return run(
+                target,
+                act("begin", pools, Map.of("snapshot", checked(snapshot, NAME)))
+                        .describedAs("Flush the volumes, with a snapshot of each"));
     }
 
     /** Checks whether the snapshots have reached the backend, and makes missing ones; an act that may be repeated. */
     public Reading<VolumeReport> pollAndBegin(Target target, List<VPoolAccess> pools, String snapshot) {
-        return act(target, "poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true));
+        return run(
+                target,
+                act("poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true))
+                        .describedAsPoll("Wait until the backend has the snapshots"));
     }
 
     /** Removes the snapshot from each volume that the node owns and looks whether it is gone; may be repeated. */
     public Reading<VolumeReport> end(Target target, List<VPoolAccess> pools, String snapshot) {
-        return act(target, "end", pools, Map.of("snapshot", checked(snapshot, NAME)));
+        return run(
+                target,
+                act("end", pools, Map.of("snapshot", checked(snapshot, NAME)))
+                        .describedAs("Remove the snapshots of the flush"));
     }
 
     /**
@@ -110,7 +119,10 @@ public final class Volumes {
      * @param except volume ids that stay as they are
      */
     public Reading<VolumeReport> restart(Target target, List<VPoolAccess> pools, Set<String> except) {
-        return act(target, "restart", pools, Map.of("except", new TreeSet<>(except)));
+        return run(
+                target,
+                act("restart", pools, Map.of("except", new TreeSet<>(except)))
+                        .describedAs("Restart the volumes that do not run"));
     }
 
     private static String checked(String value, Pattern form) {
@@ -125,9 +137,8 @@ public final class Volumes {
         return run(target, Command.read("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN)));
     }
 
-    private Reading<VolumeReport> act(
-            Target target, String phase, List<VPoolAccess> pools, Map<String, Object> request) {
-        return run(target, Command.act("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN)));
+    private Command act(String phase, List<VPoolAccess> pools, Map<String, Object> request) {
+        return Command.act("volumes-" + phase, line(phase, pools, request), MAX_TIMEOUT.plus(MARGIN));
     }
 
     private Reading<VolumeReport> run(Target target, Command command) {

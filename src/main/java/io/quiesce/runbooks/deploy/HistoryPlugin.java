@@ -1,8 +1,7 @@
 package io.quiesce.runbooks.deploy;
 
 import io.quiesce.audit.AuditLog;
-import io.quiesce.runbooks.refusals.RequestRefused;
-import jakarta.ws.rs.core.Response.Status;
+import io.quiesce.refusal.RequestRefused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -91,8 +90,7 @@ final class HistoryPlugin extends AbstractProcessEnginePlugin {
         public <T> T execute(Command<T> command) {
             if (DELETING_COMMANDS.contains(command.getClass())
                     && Context.getCommandContext().getAuthenticatedUserId() != null) {
-                throw new RequestRefused(
-                        Status.FORBIDDEN,
+                throw RequestRefused.notAllowed(
                         "The engine's history is part of the record of a run, and cannot be deleted on its own. To"
                                 + " remove old runs whole, set quiesce.runs.keep-for.");
             }

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.folder;
 
 import io.quiesce.runbooks.files.FileKind;
 import java.nio.file.Path;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
@@ -12,8 +13,14 @@ public final class ShippedFiles {
     private final Path processes;
     private final Path forms;
 
-    public ShippedFiles(
-            @Value("${quiesce.processes:processes}") Path processes, @Value("${quiesce.forms:forms}") Path forms) {
+    /** Takes texts, because Spring would take a Path for a web resource, which cannot begin with {@code ..}. */
+    @Autowired
+    ShippedFiles(
+            @Value("${quiesce.processes:processes}") String processes, @Value("${quiesce.forms:forms}") String forms) {
+        this(Path.of(processes), Path.of(forms));
+    }
+
+    public ShippedFiles(Path processes, Path forms) {
         this.processes = processes;
         this.forms = forms;
     }

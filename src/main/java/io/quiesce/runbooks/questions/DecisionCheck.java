@@ -17,9 +17,9 @@ import io.quiesce.execution.catalogue.StepCatalogue;
 import io.quiesce.execution.catalogue.StepVariables;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.DecisionScopes.Covered;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.Transcript;
@@ -94,8 +94,8 @@ public final class DecisionCheck {
         String runId = TaskRun.of(task);
         try {
             checkAndRecord(runId, task, choices, Respondent.current(task.getProcessEngineServices()));
-        } catch (DecisionRefused refused) {
-            throw refused.in(runId);
+        } catch (RequestRefused refused) {
+            throw refused.inRun(runId);
         }
     }
 
@@ -155,7 +155,7 @@ public final class DecisionCheck {
     }
 
     private static void refuse(String sentence) {
-        throw new DecisionRefused(sentence);
+        throw RequestRefused.wrong(sentence);
     }
 
     private void askRules(
@@ -169,7 +169,7 @@ public final class DecisionCheck {
                 Optional<String> why = rule.needsSecondPerson(runId, choice);
                 Optional<String> refusal = second.refusal(choice, person.name(), person.groups());
                 if (why.isPresent() && refusal.isPresent()) {
-                    throw new DecisionRefused(why.get() + " " + refusal.get());
+                    throw RequestRefused.wrong(why.get() + " " + refusal.get());
                 }
                 if (why.isPresent()
                         && lease.filter(held -> isServiceAccount(held.person(), task))

@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.Question;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public interface DecisionRule {
     /**
      * Checks an answer, in the transaction in which it is given.
      *
-     * @throws DecisionRefused if it does not count
+     * @throws RequestRefused if it does not count
      */
     default void answered(String runId, String choice, String person) {}
 
@@ -40,14 +41,14 @@ public interface DecisionRule {
      * Checks that a choice is allowed for the step and the objects that it would apply to. Changes nothing, because
      * a question about a failure shows the refusal before anybody answers.
      *
-     * @throws DecisionRefused if it is not
+     * @throws RequestRefused if it is not
      */
     default void check(String runId, String choice, DecisionScope scope) {}
 
     /**
      * Like {@link #check}, for a choice that no second person will confirm. Runs in the transaction of the answer.
      *
-     * @throws DecisionRefused if one person may not decide this
+     * @throws RequestRefused if one person may not decide this
      */
     default void decidedAlone(String runId, String choice, DecisionScope scope) {}
 }

@@ -1,12 +1,13 @@
 package io.quiesce.runbooks.questions;
 
+import io.quiesce.basics.SamePerson;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.IdentityService;
 import org.camunda.bpm.engine.ProcessEngineServices;
-import org.camunda.bpm.engine.identity.Group;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 
 /** The person who reads or answers a question, or starts or deletes a run. */
@@ -22,12 +23,16 @@ public record Respondent(String name, Collection<String> groups) {
         return new Respondent(now.getUserId(), new TreeSet<>(groups));
     }
 
-    /** Returns a person with the groups of now. Queries without authentication, since not everybody may read those. */
+    /** Returns a person with the groups that count now for what they did earlier. Queries without authentication, since not everybody may read those. */
     public static Respondent named(String person, IdentityService identity) {
-        List<Group> groups = new Respondent("", List.of()).acts(identity, () -> identity.createGroupQuery()
-                .groupMember(person)
-                .list());
-        return new Respondent(person, groups.stream().map(Group::getId).toList());
+        return new Respondent("", List.of()).acts(identity, () -> {
+            Set<String> groups = new TreeSet<>();
+            identity.createGroupQuery().groupMember(person).list().forEach(group -> groups.add(group.getId()));
+            identity.getUserInfoKeys(person).stream()
+                    .filter(key -> key.startsWith(SamePerson.GROUP_IN_DOUBT))
+                    .forEach(key -> groups.add(key.substring(SamePerson.GROUP_IN_DOUBT.length())));
+            return new Respondent(person, groups);
+        });
     }
 
     /** Calls the engine as this person, or without any authentication if the name is empty. */

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.questions;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quiesce.approval.ClusterRules;
+import io.quiesce.basics.Administrators;
 import io.quiesce.basics.Json;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
@@ -16,8 +17,6 @@ import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.Question;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.camunda.bpm.engine.authorization.Groups;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.beans.factory.ObjectProvider;
@@ -31,7 +30,6 @@ import org.springframework.stereotype.Component;
 public final class StandingApprovals {
 
     private static final String APPROVE = "approve";
-    private static final Set<String> ADMINISTRATORS = Set.of("administrator", Groups.CAMUNDA_ADMIN);
 
     private final ObjectProvider<StandingApproval> approvals;
     private final List<DecisionRule> rules;
@@ -105,7 +103,7 @@ public final class StandingApprovals {
             return true;
         }
         return person.groups().stream()
-                .anyMatch(group -> ADMINISTRATORS.contains(group)
+                .anyMatch(group -> Administrators.GROUPS.contains(group)
                         || task.getCamundaCandidateGroupsList().contains(group));
     }
 

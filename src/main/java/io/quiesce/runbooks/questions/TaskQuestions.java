@@ -6,11 +6,11 @@ import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.runbooks.forms.FormValues;
 import io.quiesce.runbooks.forms.TaskForm;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.runbooks.rules.model.DrawnQuestion;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.transcript.decisions.ForceToConfirm;
@@ -175,7 +175,7 @@ public final class TaskQuestions {
         try {
             rule.check(runId, choice, scope);
             return Optional.empty();
-        } catch (DecisionRefused refused) {
+        } catch (RequestRefused refused) {
             return Optional.ofNullable(refused.getMessage());
         }
     }

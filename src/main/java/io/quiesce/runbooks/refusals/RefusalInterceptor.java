@@ -1,5 +1,7 @@
 package io.quiesce.runbooks.refusals;
 
+import io.quiesce.refusal.RequestRefused;
+import io.quiesce.refusal.RequestRefused.Attempt;
 import io.quiesce.transcript.RefusedAttempts;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -9,7 +11,6 @@ import org.camunda.bpm.engine.impl.history.event.HistoryEvent;
 import org.camunda.bpm.engine.impl.identity.Authentication;
 import org.camunda.bpm.engine.impl.interceptor.Command;
 import org.camunda.bpm.engine.impl.interceptor.CommandInterceptor;
-import org.camunda.bpm.engine.rest.exception.RestException;
 
 /**
  * Intercepts the engine commands of people, and records each refused attempt. Passes on the message of the step or rule
@@ -36,19 +37,19 @@ public final class RefusalInterceptor extends CommandInterceptor {
             return next.execute(command);
         } catch (RuntimeException problem) {
             RefusedRequest.of(problem).ifPresent(attempt -> keep(attempt, person.getUserId(), problem));
-            Refusal refusal = Refusal.among(problem).orElse(null);
-            boolean reachesRequester = refusal == problem && problem instanceof RestException;
-            throw refusal == null || reachesRequester ? problem : new RequestRefused(refusal, problem);
+            throw RequestRefused.among(problem)
+                    .<RuntimeException>map(RequestRefused::asRecorded)
+                    .orElse(problem);
         }
     }
 
     /** Never throws: the person must learn the reason even if the database cannot store the attempt. */
     private void keep(RefusedRequest attempt, String person, RuntimeException problem) {
         try {
-            Optional<Refusal> refusal = Refusal.among(problem);
+            Optional<Attempt> refusal = RequestRefused.among(problem).map(RequestRefused::attempt);
             String brief =
-                    refusal.map(Refusal::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
-            attempts.get().keep(run(attempt), refusal.map(Refusal::cluster).orElse(""), person, attempt.why(), brief);
+                    refusal.map(Attempt::brief).filter(text -> !text.isEmpty()).orElse(attempt.why());
+            attempts.get().keep(run(attempt), refusal.map(Attempt::cluster).orElse(""), person, attempt.why(), brief);
         } catch (RuntimeException unwritten) {
             problem.addSuppressed(unwritten);
         }

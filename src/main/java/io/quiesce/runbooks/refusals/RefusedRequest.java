@@ -1,5 +1,6 @@
 package io.quiesce.runbooks.refusals;
 
+import io.quiesce.refusal.RequestRefused;
 import java.util.List;
 import java.util.Optional;
 import org.camunda.bpm.engine.AuthorizationException;
@@ -30,9 +31,11 @@ record RefusedRequest(RequestTarget target, String id, String why) {
         if (problem instanceof DeploymentRefused) {
             return Optional.of(aboutNothing(problem));
         }
-        return Refusal.among(problem).map(refusal -> {
-            String request = refusal.requestDescription().isEmpty() ? "" : refusal.requestDescription() + ": ";
-            return new RefusedRequest(RequestTarget.RUN, refusal.run(), request + refusal.getMessage());
+        return RequestRefused.among(problem).map(refusal -> {
+            String request = refusal.attempt().request().isEmpty()
+                    ? ""
+                    : refusal.attempt().request() + ": ";
+            return new RefusedRequest(RequestTarget.RUN, refusal.attempt().run(), request + refusal.getMessage());
         });
     }
 

@@ -1,6 +1,6 @@
 package io.quiesce.runbooks.refusals;
 
-import jakarta.ws.rs.core.Response.Status;
+import io.quiesce.refusal.RequestRefused;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -102,10 +102,8 @@ public final class TextLimits extends CommandInterceptor implements CommandConte
         if (fields.hasGetter(field) && fields.getValue(field) instanceof String text) {
             long longest = lengths().getOrDefault(column.toLowerCase(Locale.ROOT), Long.MAX_VALUE);
             if (text.codePointCount(0, text.length()) > longest) {
-                throw new RequestRefused(
-                        Status.BAD_REQUEST,
-                        "The text '%s' has %d characters, expected %d at the most."
-                                .formatted(name(fields, field), text.length(), longest));
+                throw RequestRefused.wrong("The text '%s' has %d characters, expected %d at the most."
+                        .formatted(name(fields, field), text.length(), longest));
             }
         }
     }

@@ -1,11 +1,10 @@
 package io.quiesce.runbooks.tasks;
 
 import io.quiesce.execution.catalogue.StepVariables;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.KeptForce;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.transcript.Transcript;
-import jakarta.ws.rs.core.Response.Status;
 import java.io.InputStream;
 import java.util.Collection;
 import java.util.Map;
@@ -173,10 +172,9 @@ public final class AnsweredTasks extends TaskServiceImpl {
             String person = context.getAuthenticatedUserId();
             if (person != null) {
                 TaskEntity task = context.getTaskManager().findTaskById(taskId);
-                throw new RequestRefused(
-                        Status.FORBIDDEN,
-                        task == null ? "" : TaskRun.of(task),
-                        "%s cannot %s. People answer a task, or give it back.".formatted(person, operation));
+                throw RequestRefused.notAllowed(
+                                "%s cannot %s. People answer a task, or give it back.".formatted(person, operation))
+                        .inRun(task == null ? "" : TaskRun.of(task));
             }
             return null;
         });

@@ -1,8 +1,7 @@
 package io.quiesce.runbooks.tasks;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.runbooks.refusals.RequestRefused;
-import jakarta.ws.rs.core.Response.Status;
 import java.util.Optional;
 import org.camunda.bpm.engine.impl.cmd.ClaimTaskCmd;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
@@ -27,7 +26,7 @@ final class Claim extends ClaimTaskCmd {
         String person = context.getAuthenticatedUserId();
         if (person != null) {
             refusal(person, userId, task.getAssignee()).ifPresent(why -> {
-                throw new RequestRefused(Status.FORBIDDEN, TaskRun.of(task), why);
+                throw RequestRefused.notAllowed(why).inRun(TaskRun.of(task));
             });
         }
     }

@@ -2,14 +2,12 @@ package io.quiesce.runbooks.tasks;
 
 import io.quiesce.database.TransientErrors;
 import io.quiesce.execution.catalogue.StepVariables;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.TaskForm;
 import io.quiesce.runbooks.questions.ShownValues;
 import io.quiesce.runbooks.questions.TaskRights;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.runbooks.refusals.DecisionTooLate;
-import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.transcript.Transcript;
-import jakarta.ws.rs.core.Response.Status;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,7 +56,7 @@ final class TaskAnswer {
      *
      * @param giving the engine call that completes the task, in one transaction
      * @throws RequestRefused if the answer breaks the {@link AnswerRule}
-     * @throws DecisionTooLate if the task has ended, or if the last try also lost a race
+     * @throws RequestRefused if the task has ended, or if the last try also lost a race
      */
     <T> T give(Supplier<T> giving) {
         engine.execute(this::checkFields);
@@ -76,7 +74,7 @@ final class TaskAnswer {
                     throw problem;
                 }
                 if (tried == TRIES) {
-                    throw new DecisionTooLate("The run moves on just now; answer again.", problem);
+                    throw RequestRefused.notNow("The run moves on just now; answer again.");
                 }
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(1_000_000L * tried, 5_000_000L * tried));
             }
@@ -89,7 +87,7 @@ final class TaskAnswer {
             TaskRights.require(task, context);
             Set<String> fields = TaskForm.of(task).map(TaskForm::fields).orElse(Set.of());
             AnswerRule.refusal(task.getName(), fields, answer).ifPresent(why -> {
-                throw new RequestRefused(Status.BAD_REQUEST, TaskRun.of(task), why);
+                throw RequestRefused.wrong(why).inRun(TaskRun.of(task));
             });
         }
         return null;
@@ -108,13 +106,13 @@ final class TaskAnswer {
         ShownValues.saveEvidence(task, answer.keySet(), stepVariables);
     }
 
-    /** Throws {@link DecisionTooLate} with the reason if the task existed and has ended. */
+    /** Throws {@link RequestRefused} with the reason if the task existed and has ended. */
     private void refuseIfOver(NullValueException noTask) {
         engine.execute(context -> {
             HistoricTaskInstanceEntity task =
                     context.getHistoricTaskInstanceManager().findHistoricTaskInstanceById(taskId);
             if (task != null && task.getEndTime() != null) {
-                throw new DecisionTooLate(tooLateSentence(task), task.getRootProcessInstanceId(), noTask);
+                throw RequestRefused.notNow(tooLateSentence(task)).inRun(task.getRootProcessInstanceId());
             }
             return null;
         });

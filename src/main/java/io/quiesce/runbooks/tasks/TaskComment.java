@@ -1,10 +1,9 @@
 package io.quiesce.runbooks.tasks;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.TaskRights;
 import io.quiesce.runbooks.questions.TaskRun;
-import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.transcript.Transcript;
-import jakarta.ws.rs.core.Response.Status;
 import java.util.Objects;
 import org.camunda.bpm.engine.impl.interceptor.CommandContext;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
@@ -29,14 +28,12 @@ final class TaskComment {
         }
         TaskEntity task = context.getTaskManager().findTaskById(taskId);
         if (task == null) {
-            throw new RequestRefused(Status.CONFLICT, "This task is over, and takes no remarks any more.");
+            throw RequestRefused.notNow("This task is over, and takes no remarks any more.");
         }
         if (!TaskRights.mayWork(task, context)) {
-            throw new RequestRefused(
-                    Status.FORBIDDEN,
-                    TaskRun.of(task),
-                    "%s may not answer the task '%s', and so may not comment on it either."
-                            .formatted(person, task.getName()));
+            throw RequestRefused.notAllowed("%s may not answer the task '%s', and so may not comment on it either."
+                            .formatted(person, task.getName()))
+                    .inRun(TaskRun.of(task));
         }
         return null;
     }
@@ -53,10 +50,9 @@ final class TaskComment {
             return;
         }
         if (text.length() > MAX_LENGTH) {
-            throw new RequestRefused(
-                    Status.BAD_REQUEST,
-                    runId,
-                    "The comment has %d characters, expected %d at the most.".formatted(text.length(), MAX_LENGTH));
+            throw RequestRefused.wrong("The comment has %d characters, expected %d at the most."
+                            .formatted(text.length(), MAX_LENGTH))
+                    .inRun(runId);
         }
         String name = Objects.requireNonNullElse(task.getName(), task.getTaskDefinitionKey());
         String person = Objects.requireNonNullElse(context.getAuthenticatedUserId(), "");

@@ -16,11 +16,11 @@ import io.quiesce.plan.Caution;
 import io.quiesce.plan.CheckResult;
 import io.quiesce.plan.CheckStatus;
 import io.quiesce.plan.ClusterState;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.HoldRequests;
 import io.quiesce.runs.live.ClusterNodes;
 import io.quiesce.runs.live.NodeSeen;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.status.ClusterStatus;
 import io.quiesce.transcript.Cautions;
@@ -105,7 +105,7 @@ final class ClusterApi {
     }
 
     private Cluster named(String name) {
-        return inventory.cluster(name).orElseThrow(() -> RunRefused.unknown("cluster", name));
+        return inventory.cluster(name).orElseThrow(() -> RequestRefused.unknown("cluster", name));
     }
 
     private List<ClusterEntry> entries(List<Cluster> clusters) {

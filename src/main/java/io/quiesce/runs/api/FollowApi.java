@@ -8,6 +8,7 @@ import io.quiesce.api.Receipt;
 import io.quiesce.api.Routes;
 import io.quiesce.api.RunDetail;
 import io.quiesce.api.RunPage;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.live.LiveRun;
 import io.quiesce.runs.live.RunReader;
@@ -15,11 +16,11 @@ import io.quiesce.runs.live.WholePlans;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
 import io.quiesce.runs.search.RunSearch.PageOfRuns;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.ZoneId;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
@@ -74,7 +75,19 @@ final class FollowApi {
                         name = "to",
                         in = QUERY,
                         description = "The last day of the start, or a time before which it was."),
-                @Parameter(name = "page", in = QUERY, description = "From 1.")
+                @Parameter(
+                        name = "version",
+                        in = QUERY,
+                        description = "The version of the runbook.",
+                        schema = @Schema(type = "integer")),
+                @Parameter(name = "outcome", in = QUERY, description = "The id of the end event."),
+                @Parameter(name = "changed", in = QUERY, description = "yes keeps the runs that sent a change."),
+                @Parameter(
+                        name = "sort",
+                        in = QUERY,
+                        description =
+                                "started, ended, took, runbook, where or person. A - before it reverses the order."),
+                @Parameter(name = "page", in = QUERY, description = "From 1.", schema = @Schema(type = "integer"))
             })
     @GetMapping(Routes.RUNS)
     RunPage listRuns(@Parameter(hidden = true) @RequestParam Map<String, String> parameters) {
@@ -85,7 +98,7 @@ final class FollowApi {
     @Operation(summary = "Read a run and its progress. To follow it, poll each second until it is settled.")
     @GetMapping(Routes.RUN)
     RunDetail readRun(@PathVariable String runId) {
-        LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> RunRefused.unknown("run", runId));
+        LiveRun live = reader.read(runId, 0, null).orElseThrow(() -> RequestRefused.unknown("run", runId));
         return RunBodies.detail(entries.of(live.run()), live);
     }
 

@@ -3,13 +3,13 @@ package io.quiesce.runs.api;
 import io.quiesce.api.AnswerRequest;
 import io.quiesce.api.Field;
 import io.quiesce.api.Question;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormOption;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.questions.QuestionPlan;
 import io.quiesce.runs.questions.OpenQuestion;
 import io.quiesce.runs.start.GivenValues;
-import io.quiesce.runs.visitor.RunRefused;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,15 +67,16 @@ final class QuestionBodies {
     /**
      * Returns the variables of an answer.
      *
-     * @throws RunRefused if the hash of the plan is missing or out of place, or a field is wrong
+     * @throws RequestRefused if the hash of the plan is missing or out of place, or a field is wrong
      */
     static Map<String, @Nullable Object> answer(OpenQuestion question, AnswerRequest request) {
         if (question.plan() != null && request.planHash() == null) {
-            throw RunRefused.wrong("'planHash' is missing, expected the hash of the plan that you have read.");
+            throw RequestRefused.wrong("'planHash' is missing, expected the hash of the plan that you have read.");
         }
         if (question.plan() == null && request.planHash() != null) {
-            throw RunRefused.notNow("Your answer is for a plan, but the question '%s' approves none. It does not count."
-                    .formatted(question.title()));
+            throw RequestRefused.notNow(
+                    "Your answer is for a plan, but the question '%s' approves none. It does not count."
+                            .formatted(question.title()));
         }
         Map<String, @Nullable Object> answer =
                 GivenValues.completed(question.fields(), Objects.requireNonNullElse(request.fields(), Map.of()));

@@ -1,6 +1,5 @@
 package io.quiesce.runs.api;
 
-import io.quiesce.api.Refusal;
 import io.quiesce.api.Routes;
 import io.quiesce.api.RunEntry;
 import io.quiesce.api.RunbookEntry;
@@ -8,9 +7,9 @@ import io.quiesce.api.StartRequest;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.plan.Remedy;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.deploy.FurtherFields;
 import io.quiesce.runbooks.forms.FormField;
-import io.quiesce.runbooks.refusals.RequestRefused;
 import io.quiesce.runs.control.StartButtons;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.start.GivenValues;
@@ -18,10 +17,8 @@ import io.quiesce.runs.start.StartField;
 import io.quiesce.runs.start.StartForm;
 import io.quiesce.runs.start.StartFormReader;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.swagger.v3.oas.annotations.Operation;
-import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +28,6 @@ import org.camunda.bpm.engine.RuntimeService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -74,7 +69,7 @@ final class StartApi {
     @Operation(summary = "List the runbooks of a cluster or a site, with their start variables.")
     @GetMapping(Routes.RUNBOOKS)
     List<RunbookEntry> listRunbooks(@PathVariable String cluster) {
-        Cluster found = inventory.clusterOrSite(cluster).orElseThrow(() -> RunRefused.unknown("cluster", cluster));
+        Cluster found = inventory.clusterOrSite(cluster).orElseThrow(() -> RequestRefused.unknown("cluster", cluster));
         return startable.runbooks().stream()
                 .filter(runbook -> found.stack().isOf(runbook.key()))
                 .map(runbook -> new RunbookEntry(
@@ -99,7 +94,7 @@ final class StartApi {
         Map<String, Object> given = Objects.requireNonNullElse(request.variables(), Map.of());
         for (String name : List.of(StartForm.CLUSTER, PLAN_ONLY)) {
             if (given.containsKey(name)) {
-                throw RunRefused.wrong("'%s' is among the variables, expected it beside them.".formatted(name));
+                throw RequestRefused.wrong("'%s' is among the variables, expected it beside them.".formatted(name));
             }
         }
         Map<String, @Nullable Object> values =
@@ -107,28 +102,25 @@ final class StartApi {
         values.put(StartForm.CLUSTER, cluster);
         if (Boolean.TRUE.equals(request.planOnly())) {
             if (!diagrams.hasPlan(runbook)) {
-                throw RunRefused.wrong("The runbook '%s' has no plan. Nothing was started.".formatted(runbook));
+                throw RequestRefused.wrong("The runbook '%s' has no plan. Nothing was started.".formatted(runbook));
             }
             values.put(PLAN_ONLY, true);
         }
         return entries.of(start(runbook, values));
     }
 
-    /** The engine refuses every start with 400. A program must be able to tell a lock from a mistake of its own. */
     private String start(String runbook, Map<String, @Nullable Object> values) {
         try {
             return runtime.startProcessInstanceByKey(runbook, GivenValues.variables(values))
                     .getId();
-        } catch (RequestRefused refused) {
-            throw refused.isForLock()
-                    ? new RequestRefused(Status.CONFLICT, String.valueOf(refused.getMessage()))
-                    : refused;
+        } catch (AuthorizationException noRight) {
+            throw RequestRefused.notAllowed("You may not start this runbook.").asRecorded();
         }
     }
 
     private static String required(String name, @Nullable String value) {
         if (value == null || value.isBlank()) {
-            throw RunRefused.wrong("'%s' is missing, expected a name.".formatted(name));
+            throw RequestRefused.wrong("'%s' is missing, expected a name.".formatted(name));
         }
         return value;
     }
@@ -139,11 +131,5 @@ final class StartApi {
                 .map(StartField::field)
                 .filter(field -> !field.key().equals(PLAN_ONLY))
                 .toList());
-    }
-
-    @ExceptionHandler
-    ResponseEntity<Refusal> withoutRight(AuthorizationException noRight) {
-        return ResponseEntity.status(HttpStatus.FORBIDDEN)
-                .body(new Refusal("Forbidden", "You may not start this runbook."));
     }
 }

@@ -18,7 +18,8 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
             EnumSet.of(AuditKind.RUN_ABORTED, AuditKind.RUN_DELETED, AuditKind.HISTORY_DELETED, AuditKind.SEAL_BROKEN);
     private static final Set<AuditKind> REFUSED =
             EnumSet.of(AuditKind.LOGIN_FAILED, AuditKind.REFUSED, AuditKind.INVENTORY_REFUSED);
-    private static final List<String> DETAILS = List.of("address", "accepted", "changed", "repeats");
+    private static final List<String> DETAILS =
+            List.of("address", "warnings", "accepted", "changed", "byTokenName", "repeats");
 
     public String time() {
         return TIME.format(entry.at().atZone(zone));
@@ -41,6 +42,12 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
             return "q-status q-status-critical";
         }
         return REFUSED.stream().anyMatch(entry::is) ? "q-status q-status-warning" : "";
+    }
+
+    /** Earlier releases have recorded each poll of a flush as a change, and their events are sealed. */
+    public boolean isPoll() {
+        return entry.is(AuditKind.HOST_POLLED)
+                || (entry.is(AuditKind.HOST_CHANGED) && entry.text().startsWith("Sent 'volumes-poll' "));
     }
 
     public boolean isForce() {
@@ -67,7 +74,11 @@ public record AuditLine(AuditEntry entry, ZoneId zone) {
     public String details() {
         return DETAILS.stream()
                 .filter(entry.details()::containsKey)
-                .map(name -> name + ": " + VisibleText.in(entry.detail(name)))
+                // earlier releases have only the codes of accepted warnings
+                .filter(name ->
+                        !name.equals("accepted") || entry.detail("warnings").isEmpty())
+                .map(name -> (name.equals("byTokenName") ? "with the token" : name) + ": "
+                        + VisibleText.in(entry.detail(name)))
                 .collect(Collectors.joining(" · "));
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.runs.audit;
 
 import io.quiesce.audit.AuditCategory;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.search.RunQuery;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,12 +36,13 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
         given = Map.copyOf(given);
     }
 
-    /** @throws RunRefused if a parameter is unknown or invalid; the message names the parameter */
+    /** @throws RequestRefused if a parameter is unknown or invalid; the message names the parameter */
     public static AuditQuery of(Map<String, String> parameters, Instant now, ZoneId zone) {
         AuditQuery typed = unchecked(parameters, zone);
         typed.given.forEach(AuditQuery::check);
         if (typed.words().size() > MAX_WORDS) {
-            throw RunRefused.wrong(RunSentences.tooLong("text", typed.words().size(), "words", MAX_WORDS));
+            throw RequestRefused.wrong(
+                    RunSentences.tooLong("text", typed.words().size(), "words", MAX_WORDS));
         }
         Integer days = DAYS.get(typed.value("period"));
         if (days != null) {
@@ -64,10 +65,11 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
 
     private static void check(String name, String value) {
         if (!KNOWN.contains(name)) {
-            throw RunRefused.wrong("'%s' is no filter of the audit log: %s.".formatted(name, String.join(", ", KNOWN)));
+            throw RequestRefused.wrong(
+                    "'%s' is no filter of the audit log: %s.".formatted(name, String.join(", ", KNOWN)));
         }
         if (value.length() > MAX_LENGTH) {
-            throw RunRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));
+            throw RequestRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));
         }
         switch (name) {
             case "kind" ->
@@ -92,7 +94,7 @@ public record AuditQuery(Optional<Instant> from, Optional<Instant> to, ZoneId zo
 
     private static void require(String name, String value, String pattern, String expected) {
         if (!value.matches(pattern)) {
-            throw RunRefused.unexpected(name, value, expected);
+            throw RequestRefused.unexpected(name, value, expected);
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A row of the page: one entry, or the changes that one run sent on one day.
+ * A row of the page: one entry, or the changes or the polls that one run sent on one day.
  *
  * @param lines newest first; never empty
  * @param day the heading above the row; empty unless the row is the first of its day
@@ -24,7 +24,7 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEE d MMM uuuu", Locale.ENGLISH);
 
     /** Changes share a row if they agree in all that the row says about them. */
-    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed) {}
+    private record Fold(String runId, String person, String cluster, LocalDate day, boolean unsealed, boolean isPoll) {}
 
     /**
      * @param entries newest first
@@ -51,10 +51,17 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
         Map<Object, List<AuditLine>> groups = new LinkedHashMap<>();
         for (AuditEntry entry : entries) {
             LocalDate day = LocalDate.ofInstant(entry.at(), zone);
-            Object key = entry.is(AuditKind.HOST_CHANGED) && !entry.forced()
-                    ? new Fold(entry.runId(), entry.person(), entry.cluster(), day, unsealed.contains(entry.no()))
+            AuditLine line = new AuditLine(entry, zone);
+            Object key = (entry.is(AuditKind.HOST_CHANGED) || line.isPoll()) && !entry.forced()
+                    ? new Fold(
+                            entry.runId(),
+                            entry.person(),
+                            entry.cluster(),
+                            day,
+                            unsealed.contains(entry.no()),
+                            line.isPoll())
                     : entry.no();
-            groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(new AuditLine(entry, zone));
+            groups.computeIfAbsent(key, absent -> new ArrayList<>()).add(line);
         }
         return List.copyOf(groups.values());
     }
@@ -70,11 +77,11 @@ public record AuditRow(List<AuditLine> lines, String day, boolean firstSealed) {
     /** Names the hosts of folded changes. */
     public String title() {
         long hosts = lines.stream().map(AuditLine::node).distinct().count();
-        return "Changed " + (hosts == 1 ? newest().node() : hosts + " hosts");
+        return (newest().isPoll() ? "Polled " : "Changed ") + (hosts == 1 ? newest().node() : hosts + " hosts");
     }
 
     public String extent() {
-        return lines.size() + " changes since "
+        return (newest().isPoll() ? "since " : lines.size() + " changes since ")
                 + lines.get(lines.size() - 1).time().substring(0, "00:00".length());
     }
 }

@@ -2,8 +2,8 @@ package io.quiesce.runs.audit;
 
 import io.quiesce.audit.AuditCategory;
 import io.quiesce.audit.AuditEntry;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.audit.IndexWalk.Position;
-import io.quiesce.runs.visitor.RunRefused;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
  *
  * <p>Indexes answer every filter but the text, and counts stop at {@link #MAX_COUNTED}. If the other filters leave more
  * entries than that, a search by text covers the {@link #RECENT} newest of its period and says so, unless it asks for
- * the whole.
+ * the whole. The runs that it finds by their reason are searched however old they are.
  */
 @Component
 public final class AuditSearch {
@@ -60,13 +60,19 @@ public final class AuditSearch {
         this.jdbc = jdbc;
     }
 
-    /** @throws RunRefused if the search continues after an entry that does not exist */
+    /** @throws RequestRefused if the search continues after an entry that does not exist */
     public Found page(AuditQuery asked) {
         Optional<Instant> since = searchLimit(asked);
-        AuditQuery query = since.map(asked::since).orElse(asked);
-        List<IndexWalk> walks = IndexWalk.overMatches(jdbc, query);
+        RunsByReason runs = RunsByReason.find(jdbc, asked);
+        Supplier<List<IndexWalk>> matches = () -> {
+            List<IndexWalk> all = new ArrayList<>(
+                    IndexWalk.overMatches(jdbc, since.map(asked::since).orElse(asked), runs));
+            since.ifPresent(any -> all.addAll(IndexWalk.overRuns(jdbc, asked, runs)));
+            return all;
+        };
+        List<IndexWalk> walks = matches.get();
         List<Tab> tabs = tabs(walks);
-        List<Long> numbers = take(query.has("before") ? shown(query) : shown(query, walks), PAGE + 1);
+        List<Long> numbers = take(shown(asked, asked.has("before") ? matches.get() : walks), PAGE + 1);
         return new Found(
                 tabs, entries(numbers.subList(0, Math.min(PAGE, numbers.size()))), numbers.size() > PAGE, since);
     }
@@ -74,10 +80,10 @@ public final class AuditSearch {
     /**
      * Returns all matches in batches, the last of which is empty. Entries that are newer than this call are left out.
      *
-     * @throws RunRefused if the search continues after an entry that does not exist
+     * @throws RequestRefused if the search continues after an entry that does not exist
      */
     public Supplier<List<AuditEntry>> all(AuditQuery query) {
-        List<IndexWalk> walks = shown(query);
+        List<IndexWalk> walks = shown(query, IndexWalk.overMatches(jdbc, query, RunsByReason.find(jdbc, query)));
         walks.forEach(IndexWalk::ahead);
         return () -> entries(take(walks, PAGE));
     }
@@ -113,21 +119,18 @@ public final class AuditSearch {
                 .count();
     }
 
-    private List<IndexWalk> shown(AuditQuery query) {
-        List<IndexWalk> walks = shown(query, IndexWalk.overMatches(jdbc, query));
+    private List<IndexWalk> shown(AuditQuery query, List<IndexWalk> all) {
+        List<IndexWalk> walks =
+                all.stream().filter(walk -> query.shows(walk.category())).toList();
         if (query.has("before")) {
             Position last = jdbc.sql("select happened_at, no from audit_event where no = ?")
                     .param(Long.parseLong(query.value("before")))
                     .query(Position.OF_ROW)
                     .optional()
-                    .orElseThrow(() -> RunRefused.unknown("entry", query.value("before")));
+                    .orElseThrow(() -> RequestRefused.unknown("entry", query.value("before")));
             walks.forEach(walk -> walk.startAfter(last));
         }
         return walks;
-    }
-
-    private static List<IndexWalk> shown(AuditQuery query, List<IndexWalk> walks) {
-        return walks.stream().filter(walk -> query.shows(walk.category())).toList();
     }
 
     /** Merges the walks, and returns the numbers of the next entries. */

@@ -5,6 +5,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -67,10 +68,34 @@ final class IndexWalk {
         others.forEach(other -> check(other, query.value(other)));
     }
 
+    /** Reads along the index of runs, and sorts what it finds. */
+    private IndexWalk(JdbcClient jdbc, AuditQuery query, List<String> runs, AuditCategory category) {
+        this.jdbc = jdbc;
+        this.category = category;
+        this.order = "happened_at desc, no desc";
+        where("run_id in (%s)".formatted(String.join(", ", Collections.nCopies(runs.size(), "?"))), runs.toArray());
+        check("category", category.value());
+        query.from().ifPresent(from -> where("happened_at >= ?", from.atOffset(ZoneOffset.UTC)));
+        query.to().ifPresent(to -> where("happened_at < ?", to.atOffset(ZoneOffset.UTC)));
+        filters(query).forEach(filter -> check(filter, query.value(filter)));
+    }
+
     /** Returns the walks that together find all matches, in every category. */
-    static List<IndexWalk> overMatches(JdbcClient jdbc, AuditQuery query) {
+    static List<IndexWalk> overMatches(JdbcClient jdbc, AuditQuery query, RunsByReason runs) {
         List<IndexWalk> walks = overCandidates(jdbc, query);
-        walks.forEach(walk -> walk.checkWords(query));
+        walks.forEach(walk -> walk.checkWords(query, runs));
+        return walks;
+    }
+
+    /** Returns the walks over the matches in the runs that a word has found by their reason, if those are few. */
+    static List<IndexWalk> overRuns(JdbcClient jdbc, AuditQuery query, RunsByReason runs) {
+        List<IndexWalk> walks = new ArrayList<>();
+        for (AuditCategory category :
+                runs.few().isEmpty() ? List.<AuditCategory>of() : List.of(AuditCategory.values())) {
+            IndexWalk walk = new IndexWalk(jdbc, query, runs.few(), category);
+            walk.checkWords(query, runs);
+            walks.add(walk);
+        }
         return walks;
     }
 
@@ -92,23 +117,24 @@ final class IndexWalk {
 
     /** Appending '' keeps the database from choosing that column's index, which has another order. */
     private void check(String filter, String value) {
-        if (filter.equals("person")) {
+        if (filter.equals("forced")) {
+            where("case when forced then 1 end = 1");
+        } else if (filter.equals("person")) {
             where("(person || '' = ? or second_person || '' = ?)", value, value);
         } else {
             where(filter + " || '' = ?", value);
         }
     }
 
-    private void checkWords(AuditQuery query) {
+    private void checkWords(AuditQuery query, RunsByReason runs) {
         for (String word : query.words()) {
-            String pattern = "%" + word.replaceAll("[!%_]", "!$0") + "%";
+            String pattern = RunsByReason.pattern(word);
+            List<Object> parameters = new ArrayList<>(List.of(pattern, pattern, pattern, word));
+            parameters.addAll(runs.of(word));
             where(
-                    "(text ilike ? escape '!' or comment_text ilike ? escape '!' or details ilike ? escape '!'"
-                            + " or run_id || '' = ?)",
-                    pattern,
-                    pattern,
-                    pattern,
-                    word);
+                    "(text ilike ? escape '!' or comment_text ilike ? escape '!' or details ilike ? escape '!' or run_id || '' in (?%s))"
+                            .formatted(", ?".repeat(runs.of(word).size())),
+                    parameters.toArray());
         }
     }
 

@@ -5,12 +5,12 @@ import io.quiesce.approval.ClusterRules;
 import io.quiesce.inventory.ClusterRight;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +40,11 @@ public final class ClusterPrivileges {
         return visitor.has(privilege) && refusal(visitor, privilege, cluster).isEmpty();
     }
 
-    /** @throws RunRefused if the visitor lacks the role, or a group of the cluster */
+    /** @throws RequestRefused if the visitor lacks the role, or a group of the cluster */
     public void require(Visitor visitor, Privilege privilege, String cluster) {
         visitor.require(privilege);
         refusal(visitor, privilege, cluster).ifPresent(why -> {
-            throw RunRefused.notAllowed(why);
+            throw RequestRefused.notAllowed(why);
         });
     }
 
@@ -60,7 +60,7 @@ public final class ClusterPrivileges {
         return leases.ofAnyRun(runId)
                 .map(Lease::cluster)
                 .or(() -> runs.find(runId).map(RunFacts::cluster))
-                .orElseThrow(() -> RunRefused.unknown("run", runId));
+                .orElseThrow(() -> RequestRefused.unknown("run", runId));
     }
 
     /** Returns why the groups of the cluster refuse the visitor; empty if they do not. Ignores the role. */

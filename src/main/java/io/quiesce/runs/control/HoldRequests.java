@@ -3,8 +3,8 @@ package io.quiesce.runs.control;
 import io.quiesce.approval.Holds;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Names;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -35,24 +35,24 @@ public final class HoldRequests {
         return LocalDate.ofInstant(clock.instant(), zone);
     }
 
-    /** @throws RunRefused if the person may not, a value is wrong, or the cluster is on hold already */
+    /** @throws RequestRefused if the person may not, a value is wrong, or the cluster is on hold already */
     public void place(String cluster, @Nullable String until, @Nullable String reason, Visitor visitor) {
         privileges.require(visitor, Privilege.HOLD, cluster);
         if (inventory.cluster(cluster).isEmpty()) {
-            throw RunRefused.unknown("cluster", cluster);
+            throw RequestRefused.unknown("cluster", cluster);
         }
         LocalDate lastDay = LastDay.parse(Objects.toString(until, ""), today());
         if (!holds.place(cluster, lastDay, checked(reason, "A hold needs a reason."), visitor.person())) {
-            throw RunRefused.notNow("%s is on hold already. Lift that hold first.".formatted(cluster));
+            throw RequestRefused.notNow("%s is on hold already. Lift that hold first.".formatted(cluster));
         }
     }
 
-    /** @throws RunRefused if the person may not, the reason is missing or too long, or there is no such hold */
+    /** @throws RequestRefused if the person may not, the reason is missing or too long, or there is no such hold */
     public void lift(String cluster, @Nullable String reason, Visitor visitor) {
         privileges.require(visitor, Privilege.HOLD, cluster);
         String why = checked(reason, "Lifting a hold needs a reason.");
         if (!Names.isName(cluster) || !holds.lift(cluster, why, visitor.person())) {
-            throw RunRefused.notNow("'%s' is not on hold.".formatted(cluster));
+            throw RequestRefused.notNow("'%s' is not on hold.".formatted(cluster));
         }
     }
 

@@ -5,8 +5,8 @@ import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class KeptCluster {
 
     /**
      * @param reason what was seen on the cluster, in the person's words
-     * @throws RunRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
+     * @throws RequestRefused if the person may not, the reason is missing or too long, or nothing is kept for this run
      */
     public void giveBack(String runId, Visitor visitor, @Nullable String reason) {
         visitor.require(Privilege.GIVE_BACK);
@@ -73,7 +73,7 @@ public final class KeptCluster {
             return freed;
         }));
         if (!given) {
-            throw RunRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);
+            throw RequestRefused.notNow(RunSentences.NOTHING_TO_GIVE_BACK);
         }
         log.info("the cluster of run {} was given back by {}", runId, visitor.person());
     }

@@ -1,6 +1,6 @@
 package io.quiesce.runs.control;
 
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 
@@ -9,7 +9,7 @@ public final class LastDay {
 
     private LastDay() {}
 
-    /** @throws RunRefused unless the text is a day from today to a year ahead */
+    /** @throws RequestRefused unless the text is a day from today to a year ahead */
     public static LocalDate parse(String text, LocalDate today) {
         try {
             LocalDate day = LocalDate.parse(text);
@@ -19,7 +19,7 @@ public final class LastDay {
         } catch (DateTimeException noDay) {
             // refused below
         }
-        throw RunRefused.wrong(
+        throw RequestRefused.wrong(
                 "The last day is '%s', expected one from %s to %s.".formatted(text, today, today.plusYears(1)));
     }
 }

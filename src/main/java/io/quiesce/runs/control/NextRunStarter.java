@@ -3,15 +3,12 @@ package io.quiesce.runs.control;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.deploy.FurtherFields;
-import io.quiesce.runbooks.refusals.Refusal;
-import io.quiesce.runs.history.RunFacts;
-import io.quiesce.runs.visitor.RunRefused;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.camunda.bpm.engine.RuntimeService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -19,9 +16,6 @@ import org.springframework.stereotype.Component;
 /** Starts a runbook for a {@link StartButton}. */
 @Component
 public final class NextRunStarter {
-
-    /** Matches the prefixes that this class added to the previous run's reason. */
-    private static final Pattern EARLIER = Pattern.compile("^(?:After '[^']*': )+");
 
     private final Leases leases;
     private final FurtherFields further;
@@ -46,12 +40,6 @@ public final class NextRunStarter {
         return further.areAskedBy(button.runbook());
     }
 
-    /** Returns the reason for a run that follows this one. */
-    public static String reasonAfter(RunFacts run) {
-        return shortened("After '%s': %s"
-                .formatted(run.ending(), EARLIER.matcher(run.reason()).replaceFirst("")));
-    }
-
     public static Map<String, Object> startValues(StartButton button, String cluster, String reason) {
         Map<String, Object> variables = new TreeMap<>(Map.of("cluster", cluster, "reason", reason));
         if (!button.node().isEmpty()) {
@@ -65,13 +53,10 @@ public final class NextRunStarter {
             return runtime.startProcessInstanceByKey(runbook, new HashMap<>(variables))
                     .getId();
         } catch (RuntimeException e) {
-            throw Refusal.among(e)
-                    .map(refusal -> (RuntimeException) RunRefused.byEngine(String.valueOf(refusal.getMessage())))
+            throw RequestRefused.among(e)
+                    .map(refusal -> (RuntimeException) RequestRefused.notNow(String.valueOf(refusal.getMessage()))
+                            .asRecorded())
                     .orElse(e);
         }
-    }
-
-    private static String shortened(String reason) {
-        return reason.length() <= RunAbort.MAX_REASON ? reason : reason.substring(0, RunAbort.MAX_REASON - 1) + "…";
     }
 }

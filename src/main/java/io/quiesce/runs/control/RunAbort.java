@@ -2,11 +2,11 @@ package io.quiesce.runs.control;
 
 import io.quiesce.database.TransientErrors;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.RunAborts;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RecordedAbort;
@@ -89,7 +89,7 @@ public final class RunAbort implements RunAborts {
 
     /**
      * @param reason why, in the person's words
-     * @throws RunRefused if the person may not, the reason is missing or too long, there is no such run, or the run
+     * @throws RequestRefused if the person may not, the reason is missing or too long, there is no such run, or the run
      *     cannot be aborted any more
      */
     public void abort(String runId, Visitor visitor, @Nullable String reason) {
@@ -108,7 +108,7 @@ public final class RunAbort implements RunAborts {
         try {
             requireActive(runId);
             abortDespiteRaces(runId, person, reason);
-        } catch (RunRefused notNow) {
+        } catch (RequestRefused notNow) {
             log.debug("run {} is not aborted now: {}", runId, notNow.getMessage());
         }
     }
@@ -116,11 +116,11 @@ public final class RunAbort implements RunAborts {
     /** Returns the stripped reason. Refuses one that is missing or too long. */
     public static String requireReason(@Nullable String given, String ifMissing) {
         if (given == null || given.isBlank()) {
-            throw RunRefused.wrong(ifMissing);
+            throw RequestRefused.wrong(ifMissing);
         }
         String reason = given.strip();
         if (reason.length() > MAX_REASON) {
-            throw RunRefused.wrong(
+            throw RequestRefused.wrong(
                     "The reason has %d characters, at most %d are kept.".formatted(reason.length(), MAX_REASON));
         }
         return reason;
@@ -132,10 +132,10 @@ public final class RunAbort implements RunAborts {
                 .rootProcessInstances()
                 .singleResult();
         if (root == null) {
-            throw RunRefused.unknown("run", runId);
+            throw RequestRefused.unknown("run", runId);
         }
         if (root.getEndTime() != null) {
-            throw RunRefused.notNow(RunSentences.ENDED_ALREADY);
+            throw RequestRefused.notNow(RunSentences.ENDED_ALREADY);
         }
     }
 
@@ -143,22 +143,22 @@ public final class RunAbort implements RunAborts {
         for (int attempt = 1; ; attempt++) {
             // check first: the engine logs an error for a message that no execution waits for
             obstacle(runId).ifPresent(why -> {
-                throw RunRefused.notNow(why);
+                throw RequestRefused.notNow(why);
             });
             try {
                 // one transaction: the note is stored only if the engine accepts the abort
                 transaction.executeWithoutResult(status -> abortAndRecord(runId, person, reason));
                 return;
             } catch (MismatchingMessageCorrelationException nobodyWaits) {
-                throw RunRefused.notNow(obstacle(runId).orElse(RunSentences.MOVES_ON));
+                throw RequestRefused.notNow(obstacle(runId).orElse(RunSentences.MOVES_ON));
             } catch (NullValueException | BadUserRequestException ended) {
-                throw RunRefused.notNow(RunSentences.MOVES_ON);
+                throw RequestRefused.notNow(RunSentences.MOVES_ON);
             } catch (ProcessEngineException moved) {
                 if (!TransientErrors.isRace(moved)) {
                     throw moved;
                 }
                 if (attempt == ATTEMPTS) {
-                    throw RunRefused.notNow(RunSentences.MOVES_ON);
+                    throw RequestRefused.notNow(RunSentences.MOVES_ON);
                 }
             }
         }

@@ -3,13 +3,13 @@ package io.quiesce.runs.control;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.plan.Remedy;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunbookEnd;
 import io.quiesce.runs.history.RunbookEnds;
 import io.quiesce.runs.history.StartableRunbook;
-import io.quiesce.runs.visitor.RunRefused;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -35,15 +35,15 @@ public final class StartButtons {
     public Optional<StartButton> of(String cluster, Remedy remedy, List<StartableRunbook> runbooks) {
         try {
             return Optional.of(require(cluster, remedy, runbooks));
-        } catch (RunRefused unusable) {
+        } catch (RequestRefused unusable) {
             return Optional.empty();
         }
     }
 
-    /** @throws RunRefused if the cluster, the runbook or the node is unknown, or if they do not belong together */
+    /** @throws RequestRefused if the cluster, the runbook or the node is unknown, or if they do not belong together */
     public StartButton require(String clusterName, Remedy remedy, List<StartableRunbook> runbooks) {
         Cluster cluster =
-                inventory.clusterOrSite(clusterName).orElseThrow(() -> RunRefused.unknown("cluster", clusterName));
+                inventory.clusterOrSite(clusterName).orElseThrow(() -> RequestRefused.unknown("cluster", clusterName));
         List<StartableRunbook> ofStack = runbooks.stream()
                 .filter(each -> cluster.stack().isOf(each.key()))
                 .toList();
@@ -97,7 +97,7 @@ public final class StartButtons {
         return runbooks.stream().filter(each -> each.key().equals(key)).findFirst();
     }
 
-    private static RunRefused notOneOf(String parameter, String value, List<String> known) {
-        return RunRefused.unexpected(parameter, value, "one of " + String.join(", ", known));
+    private static RequestRefused notOneOf(String parameter, String value, List<String> known) {
+        return RequestRefused.unexpected(parameter, value, "one of " + String.join(", ", known));
     }
 }

@@ -4,10 +4,10 @@ import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
 import io.quiesce.execution.Work;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.Transcript;
@@ -55,15 +55,15 @@ public final class StuckRun {
         this.audit = audit;
     }
 
-    /** @throws RunRefused if the person may not, there is no such run, or nothing of it is stuck */
+    /** @throws RequestRefused if the person may not, there is no such run, or nothing of it is stuck */
     public void retry(String runId, Visitor visitor) {
         privileges.requireOnRun(visitor, Privilege.RETRY, runId);
         Visitor.bypassingRights(identity, () -> {
             List<String> jobs = activityQueries.failedJobs(runId);
             if (jobs.isEmpty() && !work.isStuck(runId)) {
                 throw runs.instances(runId, 1).isEmpty()
-                        ? RunRefused.unknown("run", runId)
-                        : RunRefused.notNow(RunSentences.NOTHING_STUCK);
+                        ? RequestRefused.unknown("run", runId)
+                        : RequestRefused.notNow(RunSentences.NOTHING_STUCK);
             }
             transcript.note(runId, "%s had what was stuck tried again.".formatted(visitor.person()));
             audit.record(AuditEvent.of(AuditKind.DECISION, visitor.person(), "Retried what was stuck")

@@ -1,6 +1,6 @@
 package io.quiesce.runs.evidence;
 
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,14 +38,14 @@ public record CommandQuery(String text, String node, String step, OutcomeFilter 
                     return how;
                 }
             }
-            throw RunRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway");
+            throw RequestRefused.unexpected("how", word, "one of any, fine, answered, unknown, underway");
         }
     }
 
     /** Reads the filter "changed something", which is {@code yes} or empty. */
     public static boolean isChangesOnly(String changed) {
         if (!changed.isEmpty() && !changed.equals("yes")) {
-            throw RunRefused.unexpected("changed", changed, "yes or nothing");
+            throw RequestRefused.unexpected("changed", changed, "yes or nothing");
         }
         return !changed.isEmpty();
     }

@@ -6,10 +6,10 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Debt;
 import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.UndrawnAbort;
 import io.quiesce.runbooks.deploy.DeletedHistory;
 import io.quiesce.runbooks.deploy.DeletedInstance;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.AbortedRuns;
 import io.quiesce.transcript.Debts;
@@ -122,12 +122,12 @@ public final class RunList {
     }
 
     /** Returns the refusal for a run that cannot be read, which names its deletion if there was one. */
-    public RunRefused unknown(String runId) {
+    public RequestRefused unknown(String runId) {
         return deleted.of(runId).stream()
                 .filter(DeletedInstance::isRun)
-                .map(run -> RunRefused.deleted(run.sentence()))
+                .map(run -> new RequestRefused(RequestRefused.Kind.UNKNOWN, run.sentence()))
                 .findFirst()
-                .orElseGet(() -> RunRefused.unknown("run", runId));
+                .orElseGet(() -> RequestRefused.unknown("run", runId));
     }
 
     /** Returns a sentence for each phase of a run whose history was deleted. */

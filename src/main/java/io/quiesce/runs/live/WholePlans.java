@@ -1,9 +1,9 @@
 package io.quiesce.runs.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.approval.PlanViews;
 import io.quiesce.runs.history.RunList;
-import io.quiesce.runs.visitor.RunRefused;
 import org.springframework.stereotype.Component;
 
 /** Reads the latest plan of a run with no list cut, for its page and its JSON. Thread-safe. */
@@ -22,13 +22,13 @@ public final class WholePlans {
         return views.of(runId).isPresent();
     }
 
-    /** @throws RunRefused if there is no such run, or if it has no plan */
+    /** @throws RequestRefused if there is no such run, or if it has no plan */
     public JsonNode whole(String runId) {
         if (runs.rootOf(runId).isEmpty()) {
             throw runs.unknown(runId);
         }
         return views.of(runId)
-                .orElseThrow(() -> RunRefused.unknown("plan of the run", runId))
+                .orElseThrow(() -> RequestRefused.unknown("plan of the run", runId))
                 .whole();
     }
 }

@@ -1,9 +1,11 @@
 package io.quiesce.runs.questions;
 
+import io.quiesce.access.ReservedRight;
 import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.ChildRuns;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.PlanAtApproval;
 import io.quiesce.runbooks.questions.TaskQuestions;
 import io.quiesce.runs.control.ClusterPrivileges;
@@ -11,12 +13,12 @@ import io.quiesce.runs.history.ActivityQueries;
 import io.quiesce.runs.history.OpenTask;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.start.GivenValues;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.FormService;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -65,13 +67,13 @@ public final class RunQuestions {
         return open;
     }
 
-    /** @throws RunRefused if the run has never asked this, or waits for the answer no more */
+    /** @throws RequestRefused if the run has never asked this, or waits for the answer no more */
     public OpenQuestion one(String runId, String taskId, Visitor visitor) {
         requireTaskOf(runId, taskId);
         return open(runId, visitor).stream()
                 .filter(question -> question.task().equals(taskId))
                 .findFirst()
-                .orElseThrow(() -> RunRefused.notNow("This question is over, so your answer does not count."));
+                .orElseThrow(() -> RequestRefused.notNow("This question is over, so your answer does not count."));
     }
 
     private List<OpenQuestion> openIn(String runId, String node, Visitor visitor) {
@@ -101,14 +103,21 @@ public final class RunQuestions {
     public void answer(String runId, String taskId, Optional<String> plan, Map<String, @Nullable Object> answer) {
         requireTaskOf(runId, taskId);
         plan.ifPresent(read -> requireSamePlan(taskId, read));
-        forms.submitTaskForm(taskId, GivenValues.variables(answer));
+        try {
+            forms.submitTaskForm(taskId, GivenValues.variables(answer));
+        } catch (AuthorizationException noRight) {
+            String why = noRight instanceof ReservedRight reserved
+                    ? reserved.getMessage()
+                    : "You may read this question, not answer it.";
+            throw RequestRefused.notAllowed(why).asRecorded();
+        }
     }
 
     private void requireTaskOf(String runId, String taskId) {
         Optional<String> runOfTask = runs.task(taskId).map(task -> task.getRootProcessInstanceId());
         Optional<String> itsSeries = runOfTask.flatMap(children::of).map(ChildRun::parentId);
         if (!runOfTask.equals(Optional.of(runId)) && !itsSeries.equals(Optional.of(runId))) {
-            throw RunRefused.unknown("question in this run", taskId);
+            throw RequestRefused.unknown("question in this run", taskId);
         }
     }
 
@@ -117,7 +126,7 @@ public final class RunQuestions {
                 .map(plan -> plan.view().path("hash").asText())
                 .filter(current -> !current.equals(read))
                 .ifPresent(current -> {
-                    throw RunRefused.notNow(
+                    throw RequestRefused.notNow(
                             "The plan has changed since you read it: its fingerprint is %s, not %s. Read it again."
                                     .formatted(current, read));
                 });

@@ -5,6 +5,7 @@ import io.quiesce.api.Release.ReleaseContent;
 import io.quiesce.api.Release.Releaser;
 import io.quiesce.approval.ClusterRules;
 import io.quiesce.basics.SamePerson;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.release.EditedRunbooks;
 import io.quiesce.runbooks.release.EditedRunbooks.Edit;
@@ -12,7 +13,6 @@ import io.quiesce.runbooks.release.ReleaseState;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import io.quiesce.runs.control.RunAbort;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +44,24 @@ public final class ReleaseDesk {
         return body(edit, visitor, ReleaseContents.of(versions.drawn(version), versions.files(version)));
     }
 
-    /** @throws RunRefused if this person may not release it */
+    /** @throws RequestRefused if this person may not release it */
     public void release(String digest, String comment, Visitor visitor) {
         ReleaseState.refusalByRole(visitor.groups()).ifPresent(why -> {
-            throw RunRefused.notAllowed(why);
+            throw RequestRefused.notAllowed(why);
         });
         // PostgreSQL cannot store a zero byte in text
         String text = comment.replace("\0", "").strip();
         if (text.length() > RunAbort.MAX_REASON) {
-            throw RunRefused.wrong(
+            throw RequestRefused.wrong(
                     "The comment has %d characters, expected up to %d.".formatted(text.length(), RunAbort.MAX_REASON));
         }
         Edit edit = find(digest);
         edited.release(edit, new Respondent(visitor.person(), visitor.groups()), text)
                 .map(why -> "%s, version %d: %s".formatted(edit.runbook(), edit.version(), why))
                 .ifPresent(why -> {
-                    throw edited.state(edit).missing() == 0 ? RunRefused.notNow(why) : RunRefused.notAllowed(why);
+                    throw edited.state(edit).missing() == 0
+                            ? RequestRefused.notNow(why)
+                            : RequestRefused.notAllowed(why);
                 });
     }
 
@@ -84,7 +86,7 @@ public final class ReleaseDesk {
         return edited.all().stream()
                 .filter(edit -> edit.digest().equals(digest))
                 .findFirst()
-                .orElseThrow(() -> RunRefused.unknown("edited runbook in use with the digest", digest));
+                .orElseThrow(() -> RequestRefused.unknown("edited runbook in use with the digest", digest));
     }
 
     private Release body(Edit edit, Visitor visitor, @Nullable ReleaseContent content) {

@@ -1,7 +1,7 @@
 package io.quiesce.runs.search;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.history.RunState;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.transcript.Words;
 import java.time.DateTimeException;
@@ -76,16 +76,17 @@ public record RunQuery(
      * Parses the request parameters.
      *
      * @param zone the time zone for dates and times that name none
-     * @throws RunRefused if a parameter is unknown or invalid; the message names the parameter
+     * @throws RequestRefused if a parameter is unknown or invalid; the message names the parameter
      */
     public static RunQuery of(Map<String, String> parameters, ZoneId zone) {
         Map<String, String> given = filledParameters(parameters);
         int words = Words.searchPrefixes(given.getOrDefault("text", "")).size();
         if (words > MAX_WORDS) {
-            throw RunRefused.wrong(RunSentences.tooLong("text", words, "words", MAX_WORDS));
+            throw RequestRefused.wrong(RunSentences.tooLong("text", words, "words", MAX_WORDS));
         }
         if (!KINDS.contains(given.getOrDefault("kind", "all"))) {
-            throw RunRefused.unexpected("kind", given.getOrDefault("kind", ""), "one of " + String.join(", ", KINDS));
+            throw RequestRefused.unexpected(
+                    "kind", given.getOrDefault("kind", ""), "one of " + String.join(", ", KINDS));
         }
         return new RunQuery(
                 number(given, "version", 0),
@@ -102,10 +103,10 @@ public record RunQuery(
         for (String name : new TreeSet<>(parameters.keySet())) {
             String value = parameters.getOrDefault(name, "").strip();
             if (!KNOWN.contains(name)) {
-                throw RunRefused.wrong(RunSentences.notSearchable(name, KNOWN));
+                throw RequestRefused.wrong(RunSentences.notSearchable(name, KNOWN));
             }
             if (value.length() > MAX_LENGTH) {
-                throw RunRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));
+                throw RequestRefused.wrong(RunSentences.tooLong(name, value.length(), "characters", MAX_LENGTH));
             }
             if (!value.isEmpty()) {
                 given.put(name, value);
@@ -127,7 +128,7 @@ public record RunQuery(
     private static Optional<Instant> momentIfValid(Map<String, String> given, String name, ZoneId zone, int daysAfter) {
         try {
             return moment(given, name, zone, daysAfter);
-        } catch (RunRefused wrong) {
+        } catch (RequestRefused wrong) {
             return Optional.empty();
         }
     }
@@ -138,7 +139,7 @@ public record RunQuery(
             return otherwise;
         }
         if (!value.matches("[1-9]\\d{0,5}") || Integer.parseInt(value) > MAX_PAGES) {
-            throw RunRefused.unexpected(name, value, "a number from 1 to " + MAX_PAGES);
+            throw RequestRefused.unexpected(name, value, "a number from 1 to " + MAX_PAGES);
         }
         return Integer.parseInt(value);
     }
@@ -149,7 +150,7 @@ public record RunQuery(
                 return state;
             }
         }
-        throw RunRefused.unexpected("state", word, "running, ended, deleted or planned");
+        throw RequestRefused.unexpected("state", word, "running, ended, deleted or planned");
     }
 
     private static Order parseOrder(String sort) {
@@ -161,7 +162,7 @@ public record RunQuery(
             }
             known.add(order.word());
         }
-        throw RunRefused.unexpected(
+        throw RequestRefused.unexpected(
                 "sort", sort, "one of " + String.join(", ", known) + ", with a - before it for the other way round");
     }
 
@@ -182,7 +183,7 @@ public record RunQuery(
                             ? OffsetDateTime.parse(value).toInstant()
                             : LocalDateTime.parse(value).atZone(zone).toInstant());
         } catch (DateTimeException wrong) {
-            throw RunRefused.unexpected(name, value, "a day such as 2026-01-31 or a time such as 2026-01-31T22:15");
+            throw RequestRefused.unexpected(name, value, "a day such as 2026-01-31 or a time such as 2026-01-31T22:15");
         }
     }
 

@@ -1,8 +1,8 @@
 package io.quiesce.runs.start;
 
 import io.quiesce.basics.Json;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.FormField;
-import io.quiesce.runs.visitor.RunRefused;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ public final class GivenValues {
      * Converts each value to the type of its field, and adds the defaults. A value without a field stays as it is: the
      * engine accepts or refuses it.
      *
-     * @throws RunRefused if a value is missing or wrong; the message names its key
+     * @throws RequestRefused if a value is missing or wrong; the message names its key
      */
     public static Map<String, @Nullable Object> completed(List<FormField> fields, Map<String, Object> given) {
         Map<String, @Nullable Object> values = new TreeMap<>(given);

@@ -1,8 +1,8 @@
 package io.quiesce.runs.start;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormOption;
-import io.quiesce.runs.visitor.RunRefused;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -45,14 +45,14 @@ public record StartField(FormField field, Map<String, String> limits) {
     /**
      * Converts what a browser sent to the value that Tasklist would send.
      *
-     * @throws RunRefused if the value is missing, or is not one that the field takes
+     * @throws RequestRefused if the value is missing, or is not one that the field takes
      */
     @Nullable
     Object value(String sent) {
         // browsers send line breaks as CRLF
         String text = sent.replace("\r\n", "\n");
         if (field.required() && text.isBlank()) {
-            throw RunRefused.wrong("'%s' is empty, expected a value.".formatted(field.label()));
+            throw RequestRefused.wrong("'%s' is empty, expected a value.".formatted(field.label()));
         }
         return switch (field.type()) {
             case "checkbox" -> ticked(text);
@@ -64,7 +64,7 @@ public record StartField(FormField field, Map<String, String> limits) {
 
     private boolean ticked(String text) {
         if (!List.of("", "true", "false").contains(text)) {
-            throw RunRefused.unexpected(field.label(), text, "true or false");
+            throw RequestRefused.unexpected(field.label(), text, "true or false");
         }
         return text.equals("true");
     }
@@ -79,14 +79,14 @@ public record StartField(FormField field, Map<String, String> limits) {
         try {
             return new BigDecimal(text).doubleValue();
         } catch (NumberFormatException e) {
-            throw RunRefused.unexpected(field.label(), text, "a number");
+            throw RequestRefused.unexpected(field.label(), text, "a number");
         }
     }
 
     private String chosen(String text) {
         List<String> values = field.options().stream().map(FormOption::value).toList();
         if (!values.contains(text)) {
-            throw RunRefused.unexpected(field.label(), text, "one of " + String.join(", ", values));
+            throw RequestRefused.unexpected(field.label(), text, "one of " + String.join(", ", values));
         }
         return text;
     }

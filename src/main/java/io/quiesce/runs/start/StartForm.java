@@ -2,12 +2,12 @@ package io.quiesce.runs.start;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quiesce.basics.Json;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.AskedForm;
 import io.quiesce.runbooks.forms.FormField;
 import io.quiesce.runbooks.forms.FormPart;
 import io.quiesce.runbooks.forms.FormReader;
 import io.quiesce.runbooks.forms.TaskForm;
-import io.quiesce.runs.visitor.RunRefused;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +133,7 @@ public record StartForm(String cluster, List<String> paragraphs, List<StartField
     /**
      * Returns the start variables for what a browser sent.
      *
-     * @throws RunRefused if a value is wrong
+     * @throws RequestRefused if a value is wrong
      */
     public Map<String, @Nullable Object> variables(Map<String, String> sent) {
         Map<String, @Nullable Object> variables = new HashMap<>();

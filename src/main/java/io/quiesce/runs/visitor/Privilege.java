@@ -1,7 +1,7 @@
 package io.quiesce.runs.visitor;
 
+import io.quiesce.basics.Administrators;
 import java.util.Set;
-import org.camunda.bpm.engine.authorization.Groups;
 
 /** Something that only some groups may do on our pages. Administrators have every privilege. */
 public enum Privilege {
@@ -39,7 +39,7 @@ public enum Privilege {
     }
 
     boolean isGrantedTo(String group) {
-        return groups.contains(group) || group.equals("administrator") || group.equals(Groups.CAMUNDA_ADMIN);
+        return groups.contains(group) || Administrators.GROUPS.contains(group);
     }
 
     String refusal() {

@@ -1,6 +1,8 @@
 package io.quiesce.runs.visitor;
 
+import io.quiesce.basics.Administrators;
 import io.quiesce.basics.ServiceAccounts;
+import io.quiesce.refusal.RequestRefused;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,6 +30,10 @@ public record Visitor(String person, Set<String> groups) {
                 : new Visitor(now.getUserId(), Set.copyOf(Objects.requireNonNullElse(now.getGroupIds(), List.of())));
     }
 
+    public boolean isAdministrator() {
+        return Administrators.isOne(groups);
+    }
+
     public boolean mayView() {
         return has(Privilege.SEE_RUNS);
     }
@@ -47,13 +53,13 @@ public record Visitor(String person, Set<String> groups) {
     /** Refuses a service account. */
     public void requirePerson() {
         if (ServiceAccounts.isOne(groups)) {
-            throw RunRefused.notAllowed(ServiceAccounts.NO_PERSON);
+            throw RequestRefused.notAllowed(ServiceAccounts.NO_PERSON);
         }
     }
 
     public void require(Privilege privilege) {
         if (!has(privilege)) {
-            throw RunRefused.notAllowed(privilege.refusal());
+            throw RequestRefused.notAllowed(privilege.refusal());
         }
     }
 

@@ -7,6 +7,7 @@ import io.quiesce.audit.AuditLog;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.audit.AuditFiles;
 import io.quiesce.runs.audit.AuditQuery;
 import io.quiesce.runs.audit.AuditRow;
@@ -16,7 +17,6 @@ import io.quiesce.runs.audit.SealHeadline;
 import io.quiesce.runs.history.StartableRunbook;
 import io.quiesce.runs.history.StartableRunbooks;
 import io.quiesce.runs.overview.PageTime;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.seal.Seals;
 import jakarta.servlet.http.HttpServletResponse;
@@ -82,8 +82,8 @@ final class AuditPage {
             model.addAttribute("query", query);
             model.addAttribute("found", found);
             model.addAttribute("rows", AuditRow.of(found.entries(), seals.unsealedAmong(numbers), zone));
-        } catch (RunRefused refused) {
-            response.setStatus(refused.status().value());
+        } catch (RequestRefused refused) {
+            response.setStatus(refused.status());
             model.addAttribute("refused", refused.sentence());
             model.addAttribute("query", AuditQuery.unchecked(parameters, zone));
         }

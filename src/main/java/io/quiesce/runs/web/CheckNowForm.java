@@ -1,8 +1,8 @@
 package io.quiesce.runs.web;
 
 import io.quiesce.inventory.Inventory;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.status.ClusterStatus;
 import java.util.List;
@@ -28,11 +28,11 @@ final class CheckNowForm {
     RedirectView check(@RequestParam(name = "cluster", defaultValue = "") List<String> clusters, Visitor visitor) {
         visitor.require(Privilege.CHECK);
         if (clusters.isEmpty()) {
-            throw RunRefused.unexpected("cluster", "", "the name of at least one cluster");
+            throw RequestRefused.unexpected("cluster", "", "the name of at least one cluster");
         }
         for (String name : clusters) {
             if (inventory.cluster(name).isEmpty()) {
-                throw RunRefused.unknown("cluster", name);
+                throw RequestRefused.unknown("cluster", name);
             }
         }
         clusters.forEach(name -> status.request(name, visitor.person()));

@@ -7,11 +7,11 @@ import io.quiesce.powerfailure.ApprovalRequests;
 import io.quiesce.powerfailure.Approvals;
 import io.quiesce.powerfailure.IfNotReady;
 import io.quiesce.powerfailure.PowerFailures;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.LastDay;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import java.time.Clock;
@@ -91,17 +91,17 @@ final class InAdvancePages {
         visitor.requirePerson();
         List<String> known = failures.clusters();
         if (clusters.isEmpty() || !known.containsAll(clusters)) {
-            throw RunRefused.wrong(RunSentences.chooseClusters(known, clusters));
+            throw RequestRefused.wrong(RunSentences.chooseClusters(known, clusters));
         }
         clusters.forEach(cluster -> privileges.require(visitor, Privilege.ASK_IN_ADVANCE, cluster));
         // PostgreSQL cannot store a zero byte in text
         String why = reason.replace("\0", "").strip();
         if (why.isEmpty() || why.length() > RunAbort.MAX_REASON) {
-            throw RunRefused.wrong(
+            throw RequestRefused.wrong(
                     "The reason has %d characters, expected 1 to %d.".formatted(why.length(), RunAbort.MAX_REASON));
         }
         IfNotReady choice = IfNotReady.of(ifNotReady)
-                .orElseThrow(() -> RunRefused.wrong(
+                .orElseThrow(() -> RequestRefused.wrong(
                         "ifNotReady is '%s', expected ask or go-on.".formatted(Finding.abridged(ifNotReady))));
         requests.ask(clusters.stream().distinct().toList(), backend, choice, why, endOfDay(until), visitor.person());
         return "redirect:/in-advance";
@@ -115,14 +115,14 @@ final class InAdvancePages {
     @PostMapping("/in-advance/{no}/approve")
     String approve(@PathVariable long no, Visitor visitor) {
         privileges.refusalToAnswer(visitor, find(no).clusters()).ifPresent(why -> {
-            throw RunRefused.notAllowed(why);
+            throw RequestRefused.notAllowed(why);
         });
         find(no).refusal(visitor.person(), visitor.groups(), Instant.now(clock), same)
                 .ifPresent(why -> {
-                    throw RunRefused.notNow(why);
+                    throw RequestRefused.notNow(why);
                 });
         if (!requests.approve(no, visitor.person())) {
-            throw RunRefused.notNow("Somebody else was faster.");
+            throw RequestRefused.notNow("Somebody else was faster.");
         }
         return "redirect:/in-advance";
     }
@@ -133,12 +133,12 @@ final class InAdvancePages {
         visitor.require(Privilege.WITHDRAW);
         find(no).clusters().forEach(cluster -> privileges.require(visitor, Privilege.WITHDRAW, cluster));
         if (!requests.withdraw(find(no).no(), visitor.person())) {
-            throw RunRefused.notNow("This was withdrawn already.");
+            throw RequestRefused.notNow("This was withdrawn already.");
         }
         return "redirect:/in-advance";
     }
 
     private Approval find(long no) {
-        return approvals.find(no).orElseThrow(() -> RunRefused.unknown("approval in advance", no));
+        return approvals.find(no).orElseThrow(() -> RequestRefused.unknown("approval in advance", no));
     }
 }

@@ -22,14 +22,21 @@ final class PageFrame {
     private final IdentityService identity;
     private final Bars bars;
     private final boolean lab;
+    private final boolean hasSingleSignOn;
 
     PageFrame(
-            ZoneId zone, Clock clock, IdentityService identity, Bars bars, @Value("${quiesce.lab:false}") boolean lab) {
+            ZoneId zone,
+            Clock clock,
+            IdentityService identity,
+            Bars bars,
+            @Value("${quiesce.lab:false}") boolean lab,
+            @Value("${quiesce.ldap.url:}${quiesce.oidc.issuer:}") String sources) {
         this.zone = zone;
         this.clock = clock;
         this.identity = identity;
         this.bars = bars;
         this.lab = lab;
+        this.hasSingleSignOn = !sources.isEmpty();
     }
 
     @ModelAttribute
@@ -43,5 +50,6 @@ final class PageFrame {
         model.addAttribute("zoneId", zone);
         model.addAttribute("visitor", Visitor.of(identity));
         model.addAttribute("lab", lab);
+        model.addAttribute("hasSingleSignOn", hasSingleSignOn);
     }
 }

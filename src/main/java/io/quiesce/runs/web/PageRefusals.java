@@ -1,29 +1,19 @@
 package io.quiesce.runs.web;
 
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.transcript.RefusedAttempts;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Tells people why a page is refused. */
-@ControllerAdvice(
-        assignableTypes = {
-            FrontPage.class,
-            CheckNowForm.class,
-            RunSearchPage.class,
-            AuditPage.class,
-            RunPages.class,
-            HoldPages.class,
-            InAdvancePages.class,
-            ReleasePages.class,
-            NextRunPage.class,
-            StartPage.class
-        })
+/** Tells people why a page is refused. {@link JsonRefusals} comes first, and takes the routes for programs. */
+@ControllerAdvice(annotations = Controller.class)
 final class PageRefusals {
 
     private final RefusedAttempts attempts;
@@ -36,15 +26,15 @@ final class PageRefusals {
 
     /** Records a refused POST as an attempt. Refused reads are not recorded. */
     @ExceptionHandler
-    ModelAndView refused(RunRefused refused, HttpServletRequest request, Visitor visitor, Model model) {
+    ModelAndView refused(RequestRefused refused, HttpServletRequest request, Visitor visitor, Model model) {
         boolean isAttempt = request.getMethod().equals("POST");
-        if (isAttempt && !refused.isRecorded()) {
+        if (isAttempt && !refused.attempt().isRecorded()) {
             attempts.keep(Optional.empty(), visitor.person(), refused.sentence());
         }
-        ModelAndView page = new ModelAndView("run-refused", refused.status());
+        HttpStatus status = HttpStatus.valueOf(refused.status());
+        ModelAndView page = new ModelAndView("run-refused", status);
         page.addObject("sentence", refused.sentence());
-        page.addObject(
-                "title", isAttempt ? "This was not done" : refused.status().getReasonPhrase());
+        page.addObject("title", isAttempt ? "This was not done" : status.getReasonPhrase());
         page.addObject("back", request.getRequestURI().startsWith("/in-advance") ? "/in-advance" : null);
         frame.fill(model, request);
         return page;

@@ -8,10 +8,10 @@ import io.quiesce.powerfailure.Outlooks;
 import io.quiesce.powerfailure.PowerFailures;
 import io.quiesce.powerfailure.PowerReportOutcome;
 import io.quiesce.powerfailure.PowerReportOutcome.ReportState;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.search.LastRuns;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import java.time.Clock;
@@ -135,7 +135,7 @@ final class PowerFailureApi {
         visitor.require(Privilege.REPORT_POWER_FAILURE);
         for (String cluster : clusters) {
             if (cluster.length() > MAX_NAME_LENGTH || cluster.chars().anyMatch(Character::isISOControl)) {
-                throw RunRefused.wrong(
+                throw RequestRefused.wrong(
                         "A value of cluster is no name: expected at most %d characters, and no control character."
                                 .formatted(MAX_NAME_LENGTH));
             }

@@ -1,6 +1,5 @@
 package io.quiesce.runs.web;
 
-import io.quiesce.api.Refusal;
 import io.quiesce.runs.questions.OpenQuestion;
 import io.quiesce.runs.questions.RunQuestions;
 import io.quiesce.runs.visitor.Visitor;
@@ -8,11 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
-import org.springframework.http.converter.HttpMessageNotReadableException;
-import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -46,12 +41,5 @@ final class QuestionApi {
             @RequestBody Map<String, @Nullable Object> answer) {
         questions.answer(runId, taskId, plan, answer);
         return new AnswerReceipt(runId, taskId, "Your answer was taken.");
-    }
-
-    @ExceptionHandler
-    ResponseEntity<Refusal> unreadable(HttpMessageNotReadableException unreadable) {
-        return RunRefusals.refusal(
-                HttpStatus.BAD_REQUEST,
-                "The body is not the JSON that was expected: {\"decision\": \"…\", \"comment\": \"…\"}.");
     }
 }

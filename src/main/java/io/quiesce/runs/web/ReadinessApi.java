@@ -2,7 +2,7 @@ package io.quiesce.runs.web;
 
 import io.quiesce.inventory.Inventory;
 import io.quiesce.plan.Readiness;
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.schedule.Readinesses;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class ReadinessApi {
 
     private List<Readiness> of(String cluster) {
         if (inventory.clusterOrSite(cluster).isEmpty()) {
-            throw RunRefused.unknown("cluster", cluster);
+            throw RequestRefused.unknown("cluster", cluster);
         }
         return readinesses.of(cluster);
     }

@@ -1,6 +1,7 @@
 package io.quiesce.runs.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.evidence.CommandQuery;
 import io.quiesce.runs.evidence.CommandQuery.OutcomeFilter;
 import io.quiesce.runs.evidence.Evidence;
@@ -9,7 +10,6 @@ import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.live.LiveRun;
 import io.quiesce.runs.live.RunFeed;
 import io.quiesce.runs.live.RunReader;
-import io.quiesce.runs.visitor.RunRefused;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
@@ -44,13 +44,13 @@ final class RunApi {
             @PathVariable String runId,
             @RequestParam(defaultValue = "" + RunFeed.COMMANDS) int commands,
             @RequestParam(required = false) @Nullable String drain) {
-        return reader.read(runId, commands, drain).orElseThrow(() -> RunRefused.unknown("run", runId));
+        return reader.read(runId, commands, drain).orElseThrow(() -> RequestRefused.unknown("run", runId));
     }
 
     /** Streams the run's current state and then every change, until the run has ended and is cleaned up. */
     @GetMapping(path = "/runs/{runId}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
     ResponseEntity<SseEmitter> events(@PathVariable String runId) {
-        SseEmitter events = feed.follow(runId).orElseThrow(() -> RunRefused.unknown("run", runId));
+        SseEmitter events = feed.follow(runId).orElseThrow(() -> RequestRefused.unknown("run", runId));
         return ResponseEntity.ok()
                 .cacheControl(CacheControl.noStore())
                 // a buffering proxy would hold back all events until the run ends
@@ -71,13 +71,14 @@ final class RunApi {
             @RequestParam(defaultValue = "" + RunReader.NEWEST) long before) {
         CommandQuery query =
                 new CommandQuery(text, node, step, OutcomeFilter.of(how), CommandQuery.isChangesOnly(changed));
-        return reader.commands(runId, query, limit, before).orElseThrow(() -> RunRefused.unknown("run", runId));
+        return reader.commands(runId, query, limit, before).orElseThrow(() -> RequestRefused.unknown("run", runId));
     }
 
     /** Returns the data that a task showed when a person answered it, keyed by variable name. */
     @GetMapping("/runs/{runId}/decisions/{number}")
     JsonNode formValues(@PathVariable String runId, @PathVariable long number) {
-        return evidence.formValues(runId, number).orElseThrow(() -> RunRefused.unknown("decision in this run", number));
+        return evidence.formValues(runId, number)
+                .orElseThrow(() -> RequestRefused.unknown("decision in this run", number));
     }
 
     /** The run that a process instance belongs to, itself or as a called process. */
@@ -85,13 +86,13 @@ final class RunApi {
     InstanceInRun ofInstance(@PathVariable String instanceId) {
         return runs.rootOf(instanceId)
                 .map(root -> new InstanceInRun(root, instanceId))
-                .orElseThrow(() -> RunRefused.unknown("process instance", instanceId));
+                .orElseThrow(() -> RequestRefused.unknown("process instance", instanceId));
     }
 
     @GetMapping("/runs/of-task/{taskId}")
     InstanceInRun ofTask(@PathVariable String taskId) {
         return runs.task(taskId)
                 .map(task -> new InstanceInRun(task.getRootProcessInstanceId(), task.getProcessInstanceId()))
-                .orElseThrow(() -> RunRefused.unknown("task", taskId));
+                .orElseThrow(() -> RequestRefused.unknown("task", taskId));
     }
 }

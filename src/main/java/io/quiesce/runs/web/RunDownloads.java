@@ -1,6 +1,7 @@
 package io.quiesce.runs.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.evidence.Evidence;
 import io.quiesce.runs.export.ReportFiles;
 import io.quiesce.runs.export.ReportFiles.ReportFormat;
@@ -10,7 +11,6 @@ import io.quiesce.runs.export.RunExportWriter;
 import io.quiesce.runs.history.RunFacts;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.live.WholePlans;
-import io.quiesce.runs.visitor.RunRefused;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -65,10 +65,10 @@ final class RunDownloads {
         boolean used = runs.instances(runId, RunList.MAX_INSTANCES).stream()
                 .anyMatch(instance -> instance.getProcessDefinitionId().equals(definitionId));
         if (!used) {
-            throw RunRefused.unknown("diagram in this run", definitionId);
+            throw RequestRefused.unknown("diagram in this run", definitionId);
         }
         String diagram = exports.diagram(definitionId)
-                .orElseThrow(() -> RunRefused.unknown("diagram in this run", definitionId));
+                .orElseThrow(() -> RequestRefused.unknown("diagram in this run", definitionId));
         return ResponseEntity.ok()
                 .contentType(MediaType.APPLICATION_XML)
                 .cacheControl(CacheControl.maxAge(A_VERSION_NEVER_CHANGES).cachePrivate())
@@ -98,14 +98,15 @@ final class RunDownloads {
     /** Returns a command's standard input as plain text. */
     @GetMapping("/runs/{runId}/commands/{number}/in")
     ResponseEntity<byte[]> input(@PathVariable String runId, @PathVariable long number) {
-        return text(evidence.input(runId, number).orElseThrow(() -> RunRefused.unknown("input in this run", number)));
+        return text(
+                evidence.input(runId, number).orElseThrow(() -> RequestRefused.unknown("input in this run", number)));
     }
 
     /** Returns a command's whole stored output as plain text. */
     @GetMapping("/runs/{runId}/commands/{number}/{stream:out|err}")
     ResponseEntity<byte[]> output(@PathVariable String runId, @PathVariable long number, @PathVariable String stream) {
         return text(evidence.output(runId, number, stream)
-                .orElseThrow(() -> RunRefused.unknown("output in this run", number + " " + stream)));
+                .orElseThrow(() -> RequestRefused.unknown("output in this run", number + " " + stream)));
     }
 
     private static ResponseEntity<byte[]> text(String text) {
@@ -134,7 +135,7 @@ final class RunDownloads {
 
     private ResponseEntity<byte[]> file(MediaType type, String runId, int number, boolean masked, ReportFormat format) {
         byte[] bytes = reports.file(runId, number, masked, format)
-                .orElseThrow(() -> RunRefused.unknown("bug report in this run", number));
+                .orElseThrow(() -> RequestRefused.unknown("bug report in this run", number));
         return asItIs(type)
                 .header(HttpHeaders.CONTENT_DISPOSITION, attachment(ReportFiles.name(number, masked, format)))
                 .body(bytes);

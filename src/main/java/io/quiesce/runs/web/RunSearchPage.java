@@ -4,6 +4,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.lease.Plans;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.export.RunCsv;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.history.RunbookEnd;
@@ -13,7 +14,6 @@ import io.quiesce.runs.overview.RunTones;
 import io.quiesce.runs.search.RunQuery;
 import io.quiesce.runs.search.RunSearch;
 import io.quiesce.runs.search.RunSearch.PageOfRuns;
-import io.quiesce.runs.visitor.RunRefused;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -73,8 +73,8 @@ final class RunSearchPage {
             model.addAttribute("query", query);
             model.addAttribute("found", found);
             model.addAttribute("tones", tones.of(found.runs()));
-        } catch (RunRefused refused) {
-            response.setStatus(refused.status().value());
+        } catch (RequestRefused refused) {
+            response.setStatus(refused.status());
             model.addAttribute("refused", refused.sentence());
             model.addAttribute("query", RunQuery.refused(parameters, zone));
         }

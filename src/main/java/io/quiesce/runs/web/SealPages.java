@@ -3,7 +3,7 @@ package io.quiesce.runs.web;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditKind;
 import io.quiesce.audit.AuditLog;
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.seal.Seals;
 import jakarta.servlet.http.HttpServletResponse;
@@ -14,13 +14,13 @@ import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.view.RedirectView;
 
 /** Serves the sealed export and the public keys, and receives <i>Verify again</i>. They need the right of /audit. */
-@Controller
+@RestController
 final class SealPages {
 
     private final Seals seals;
@@ -39,7 +39,7 @@ final class SealPages {
             return download(response, "application/zip", "quiesce-audit.zip");
         });
         if (!written) {
-            throw RunRefused.notNow("Another export is being written. Try again when it has ended.");
+            throw RequestRefused.notNow("Another export is being written. Try again when it has ended.");
         }
     }
 

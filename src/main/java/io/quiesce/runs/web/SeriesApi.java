@@ -1,10 +1,10 @@
 package io.quiesce.runs.web;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.RunAbort;
 import io.quiesce.runs.history.RunList;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.RunSentences;
 import io.quiesce.runs.visitor.Visitor;
 import io.quiesce.runs.web.RunControlApi.ControlReceipt;
@@ -38,10 +38,10 @@ final class SeriesApi {
 
         String turn() {
             if (node == null || node.isBlank()) {
-                throw RunRefused.wrong(RunSentences.NEEDS_NODE);
+                throw RequestRefused.wrong(RunSentences.NEEDS_NODE);
             }
             if (node.length() > MAX_NAME) {
-                throw RunRefused.wrong(RunSentences.tooLong("node", node.length(), "characters", MAX_NAME));
+                throw RequestRefused.wrong(RunSentences.tooLong("node", node.length(), "characters", MAX_NAME));
             }
             return node;
         }
@@ -84,7 +84,7 @@ final class SeriesApi {
 
     private static ControlReceipt receipt(String runId, Optional<String> refusal, String text) {
         if (refusal.isPresent()) {
-            throw RunRefused.notNow(refusal.get());
+            throw RequestRefused.notNow(refusal.get());
         }
         return new ControlReceipt(runId, text);
     }

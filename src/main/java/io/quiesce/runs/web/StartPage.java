@@ -2,6 +2,7 @@ package io.quiesce.runs.web;
 
 import io.quiesce.approval.Holds;
 import io.quiesce.plan.Remedy;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.control.ClusterPrivileges;
 import io.quiesce.runs.control.NextRunStarter;
 import io.quiesce.runs.control.StartButtons;
@@ -11,13 +12,13 @@ import io.quiesce.runs.release.ReleaseDesk;
 import io.quiesce.runs.start.StartForm;
 import io.quiesce.runs.start.StartFormReader;
 import io.quiesce.runs.visitor.Privilege;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.runs.visitor.Visitor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -82,14 +83,14 @@ final class StartPage {
         try {
             return new ModelAndView(
                     "redirect:/runs/" + starter.start(key, form.get().variables(sent)));
-        } catch (RunRefused refused) {
+        } catch (RequestRefused refused) {
             ModelAndView page = page(runbook, form.get().filledWith(sent)).addObject("refusal", refused.sentence());
-            page.setStatus(refused.status());
+            page.setStatus(HttpStatusCode.valueOf(refused.status()));
             return page;
         }
     }
 
-    /** @throws RunRefused if the cluster is unknown, or the runbook is not one of its stack */
+    /** @throws RequestRefused if the cluster is unknown, or the runbook is not one of its stack */
     private StartableRunbook runbook(String key, String cluster) {
         List<StartableRunbook> runbooks = startable.runbooks();
         buttons.require(cluster, new Remedy(key, null), runbooks);

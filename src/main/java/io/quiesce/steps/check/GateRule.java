@@ -1,7 +1,7 @@
 package io.quiesce.steps.check;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.transcript.decisions.Decision;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -22,7 +22,7 @@ final class GateRule implements DecisionRule {
     @Override
     public void decidedAlone(String runId, String choice, DecisionScope scope) {
         if (SharedSteps.isCheck(scope.step()) && !HARMLESS.contains(choice)) {
-            throw new DecisionRefused(
+            throw RequestRefused.wrong(
                     "Going on past a failed check needs two people, and this runbook does not ask a second one for '%s'. Retry or abandon."
                             .formatted(choice));
         }

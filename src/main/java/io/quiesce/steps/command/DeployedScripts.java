@@ -4,10 +4,12 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.lease.Battery;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.files.ScriptFiles;
+import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.springframework.stereotype.Component;
@@ -34,7 +36,19 @@ public final class DeployedScripts {
 
     /** Like {@link #of(StepContext)}, for scripts that no diagram names. */
     public RunScripts of(StepContext context, ScriptFiles scripts) {
-        return new RunScripts(context, scripts, () -> environment(context), values);
+        return new RunScripts(context, scripts, () -> environment(context), values, stepName(context));
+    }
+
+    /** Returns the name that the plan has for the step; empty if that is not clear. */
+    private String stepName(StepContext context) {
+        List<String> names = diagrams.of(context.runId()).acts().stream()
+                .filter(act -> act.element().equals(context.step()))
+                .filter(act -> act.input("command")
+                        .equals(context.inputs().getOrDefault("command", "").strip()))
+                .map(DrawnAct::name)
+                .distinct()
+                .toList();
+        return names.size() == 1 ? names.get(0).replaceAll("\\s+", " ") : "";
     }
 
     private Map<String, String> environment(StepContext context) {

@@ -33,15 +33,22 @@ public final class RunScripts {
     private final ScriptFiles scripts;
     private final Supplier<Map<String, String>> environment;
     private final RunValues values;
+    private final String stepName;
 
     /** Read from the database when the first script needs it. */
     private @Nullable Map<String, String> shared;
 
-    RunScripts(StepContext context, ScriptFiles scripts, Supplier<Map<String, String>> environment, RunValues values) {
+    RunScripts(
+            StepContext context,
+            ScriptFiles scripts,
+            Supplier<Map<String, String>> environment,
+            RunValues values,
+            String stepName) {
         this.context = context;
         this.scripts = scripts;
         this.environment = environment;
         this.values = values;
+        this.stepName = stepName;
     }
 
     /** The step's runner, which also brings a script to the node if a command begins with its name. */
@@ -106,7 +113,9 @@ public final class RunScripts {
             Command whole = scripts.calledBy(command.line())
                     .map(script -> command.withScript(call(script, target)))
                     .orElse(command);
-            return context.runner().run(target, whole.fromUser());
+            boolean isUndescribed =
+                    whole.kind().isAct() && whole.purpose().text().isEmpty();
+            return context.runner().run(target, (isUndescribed ? whole.describedAs(stepName) : whole).fromUser());
         }
 
         @Override

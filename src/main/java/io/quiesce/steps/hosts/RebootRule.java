@@ -1,7 +1,7 @@
 package io.quiesce.steps.hosts;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.transcript.decisions.Decision;
 import io.quiesce.transcript.decisions.DecisionScope;
 import org.springframework.stereotype.Component;
@@ -19,7 +19,7 @@ final class RebootRule implements DecisionRule {
     public void check(String runId, String choice, DecisionScope scope) {
         if (choice.equals(Decision.SKIP)
                 && scope.objects().stream().anyMatch(object -> object.startsWith(Reboots.OBJECT_PREFIX))) {
-            throw new DecisionRefused(
+            throw RequestRefused.wrong(
                     "A reboot cannot be skipped. Retry to go on with the approved plan, or abandon the run.");
         }
     }

@@ -3,12 +3,12 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Stack;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
 import io.quiesce.runbooks.rules.model.Originals;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.StackSupport;
-import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StartSetting;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +93,7 @@ public final class KnownRunbooks implements Originals {
     /**
      * Checks the variables of a start.
      *
-     * @throws StartRefused if one is missing, unknown or wrong
+     * @throws RequestRefused if one is missing, unknown or wrong
      */
     StartVariables checkStart(String runbook, Map<String, @Nullable Object> given) {
         return checkStart(runbook, given, Map.of());
@@ -104,8 +104,9 @@ public final class KnownRunbooks implements Originals {
         Optional<Map<String, StartSetting>> known = settingsOf(runbook);
         if (known.isEmpty()) {
             String example = settings.keySet().iterator().next();
-            throw new StartRefused("The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
-                    .formatted(runbook, String.join(", ", settings.keySet()), example));
+            throw RequestRefused.wrong(
+                    "The runbook '%s' is none of %s, nor by its id a copy of one of them, such as %s-…."
+                            .formatted(runbook, String.join(", ", settings.keySet()), example));
         }
         Map<String, StartSetting> all = new TreeMap<>(ofSteps);
         all.putAll(known.get());

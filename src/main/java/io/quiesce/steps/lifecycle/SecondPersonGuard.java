@@ -13,6 +13,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepRefused;
 import io.quiesce.plan.StepKind;
 import io.quiesce.power.Power;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.deploy.DeployedDiagram;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.runbooks.questions.RunStarter;
@@ -20,7 +21,6 @@ import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.release.RunbookVersions.Standing;
 import io.quiesce.runbooks.rules.drawn.DrawnRunbook.Outline;
 import io.quiesce.steps.support.SharedSteps;
-import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StepFailureReason;
 import java.util.Optional;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
@@ -45,14 +45,14 @@ final class SecondPersonGuard implements ActGuard {
         this.diagrams = diagrams;
     }
 
-    /** @throws StartRefused if the run could not do its work under the rule */
+    /** @throws RequestRefused if the run could not do its work under the rule */
     void checkStart(ProcessDefinition runbook, String cluster, boolean isReadOnly, Respondent starter) {
         if (!rules.of(cluster).secondPerson()) {
             return;
         }
         Optional<String> refusal = isReadOnly ? Optional.empty() : whyNoApproval(runbook.getId(), cluster, starter);
         refusal.or(() -> unreleased(runbook.getId(), cluster)).ifPresent(why -> {
-            throw new StartRefused(why, runbook, cluster);
+            throw RequestRefused.wrong(why).ofStart(runbook.getName(), cluster);
         });
         versions.rememberIfShipped(runbook.getId());
     }

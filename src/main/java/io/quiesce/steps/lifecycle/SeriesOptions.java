@@ -4,9 +4,9 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
 import io.quiesce.inventory.WrittenDuration;
 import io.quiesce.plan.TimeFormat;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.series.Pace;
 import io.quiesce.steps.support.RebootOption;
-import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StartSetting;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -139,7 +139,7 @@ public record SeriesOptions(Map<String, String> settings) {
 
     private static String checkedNodes(String value) {
         if (value.length() > MAX_NODES_TEXT) {
-            throw new StartRefused(
+            throw RequestRefused.wrong(
                     "The variable 'onlyNodes' has %d characters, expected %d at the most. Name roles instead."
                             .formatted(value.length(), MAX_NODES_TEXT));
         }
@@ -151,7 +151,7 @@ public record SeriesOptions(Map<String, String> settings) {
                 ? value
                 : WrittenDuration.parse(value)
                         .filter(pause -> !pause.isNegative() && pause.compareTo(MAX_PAUSE) <= 0)
-                        .orElseThrow(() -> new StartRefused(
+                        .orElseThrow(() -> RequestRefused.wrong(
                                 "The variable 'pauseBetween' is '%s', expected a time such as 10 minutes, of 1 day at the most."
                                         .formatted(value)))
                         .toString();
@@ -164,8 +164,9 @@ public record SeriesOptions(Map<String, String> settings) {
             }
             return value;
         } catch (DateTimeException unreadable) {
-            throw new StartRefused("The variable 'notAfter' is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
-                    .formatted(value));
+            throw RequestRefused.wrong(
+                    "The variable 'notAfter' is '%s', expected a time such as 05:30 or 2027-01-31 05:30."
+                            .formatted(value));
         }
     }
 

@@ -3,11 +3,11 @@ package io.quiesce.steps.lifecycle;
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.deploy.DeployedStart;
 import io.quiesce.runbooks.rules.model.StartConditions;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RebootOption;
-import io.quiesce.steps.support.StartRefused;
 import io.quiesce.steps.support.StartSetting;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class StartCheck {
             Map<String, @Nullable Object> furtherFields,
             Optional<ReadOnlyRun.Kind> readOnly) {}
 
-    /** @throws StartRefused if the run may not start with these variables */
+    /** @throws RequestRefused if the run may not start with these variables */
     CheckedStart check(ProcessDefinition definition, Map<String, @Nullable Object> variables) {
         String runbook = definition.getKey();
         Map<String, @Nullable Object> given =
@@ -55,7 +55,7 @@ final class StartCheck {
         StartVariables start = runbooks.checkStart(runbook, builtIn, ofSteps);
         Optional<String> refusal = refusal(runbook, start, conditions).or(() -> missingPlan(definition, start));
         if (refusal.isPresent()) {
-            throw new StartRefused(refusal.get(), definition, start.cluster());
+            throw RequestRefused.wrong(refusal.get()).ofStart(definition.getName(), start.cluster());
         }
         return new CheckedStart(start, further, readOnlyKind(runbook, start));
     }

@@ -10,8 +10,8 @@ import io.quiesce.lease.ChildRun;
 import io.quiesce.lease.Lease;
 import io.quiesce.lease.Leases;
 import io.quiesce.lease.ReadOnlyRun;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.Respondent;
-import io.quiesce.steps.support.StartRefused;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class StartRights {
         this.siteClusters = siteClusters;
     }
 
-    /** @throws StartRefused if the run may not start */
+    /** @throws RequestRefused if the run may not start */
     void require(
             Respondent starter,
             ProcessDefinition runbook,
@@ -53,14 +53,15 @@ final class StartRights {
                 && !starter.name().equals(Starter.QUIESCE)) {
             Collection<String> groups = starter.name().equals(Starter.TIMER) ? List.of(TIMERS) : starter.groups();
             rules.of(lease.cluster()).refusal(ClusterRight.START, groups).ifPresent(why -> {
-                throw StartRefused.forGroups(why, runbook, lease.cluster());
+                throw RequestRefused.notAllowed(why).ofStart(runbook.getName(), lease.cluster());
             });
         }
         if (readOnly.isEmpty()
                 && !starter.groups().contains(Starter.POWER_FAILURE)
                 && child.filter(this::mustGoOn).isEmpty()) {
             firstHold(lease).ifPresent(hold -> {
-                throw StartRefused.forLock(hold.refusal(), runbook, lease.cluster());
+                throw new RequestRefused(RequestRefused.Kind.LOCKED, hold.refusal())
+                        .ofStart(runbook.getName(), lease.cluster());
             });
         }
     }

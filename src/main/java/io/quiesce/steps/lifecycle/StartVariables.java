@@ -4,7 +4,7 @@ import static io.quiesce.runbooks.readonly.ReadOnlyStarts.PLAN_ONLY;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.NodeSelector;
-import io.quiesce.steps.support.StartRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.steps.support.StartSetting;
 import java.util.Collections;
 import java.util.List;
@@ -35,7 +35,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
      * Checks the variables of a start.
      *
      * @param known the runbook's variables other than cluster and reason
-     * @throws StartRefused if a variable is missing, unknown or invalid
+     * @throws RequestRefused if a variable is missing, unknown or invalid
      */
     static StartVariables of(String runbook, Map<String, StartSetting> known, Map<String, @Nullable Object> given) {
         TreeSet<String> unknown = new TreeSet<>(given.keySet());
@@ -43,13 +43,13 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
         unknown.removeAll(ALWAYS);
         unknown.remove(PLAN_ONLY);
         if (!unknown.isEmpty()) {
-            throw new StartRefused("The runbook '%s' does not know the variable '%s'; it takes cluster, reason, %s."
+            throw RequestRefused.wrong("The runbook '%s' does not know the variable '%s'; it takes cluster, reason, %s."
                     .formatted(runbook, unknown.first(), String.join(", ", new TreeSet<>(known.keySet()))));
         }
         String cluster = required("cluster", given);
         String reason = required("reason", given);
         if (reason.length() > MAX_REASON) {
-            throw new StartRefused("The variable 'reason' has %d characters, expected %d at the most."
+            throw RequestRefused.wrong("The variable 'reason' has %d characters, expected %d at the most."
                     .formatted(reason.length(), MAX_REASON));
         }
         Map<String, String> settings = new TreeMap<>();
@@ -111,7 +111,7 @@ record StartVariables(String cluster, String reason, boolean planOnly, Map<Strin
     private static String required(String name, Map<String, @Nullable Object> given) {
         String value = text(given.get(name));
         if (value.isEmpty()) {
-            throw new StartRefused("The variable '%s' is missing; the run needs it.".formatted(name));
+            throw RequestRefused.wrong("The variable '%s' is missing; the run needs it.".formatted(name));
         }
         return value;
     }

@@ -16,11 +16,11 @@ import io.quiesce.lease.Leases;
 import io.quiesce.lease.LockTaken;
 import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.reload.InventoryInForce;
 import io.quiesce.runbooks.questions.Respondent;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.RunValues;
-import io.quiesce.steps.support.StartRefused;
 import io.quiesce.transcript.Transcript;
 import java.time.Clock;
 import java.time.Instant;
@@ -268,11 +268,13 @@ final class TakeLease implements JavaDelegate {
             child.ifPresentOrElse(its -> leases.borrow(lease, its.parentId()), () -> leases.take(lease));
             site.ifPresent(its -> leases.takeFor(lease, clusters));
         } catch (LeaseHeld held) {
-            throw StartRefused.forLock(String.valueOf(held.getMessage()), runbook, lease.cluster());
+            throw new RequestRefused(RequestRefused.Kind.LOCKED, String.valueOf(held.getMessage()))
+                    .ofStart(runbook.getName(), lease.cluster());
         }
         Optional<String> overlap = child.isEmpty() ? inForce.overlap(clusters) : Optional.empty();
         if (overlap.isPresent()) {
-            throw StartRefused.forLock(overlap.get(), runbook, lease.cluster());
+            throw new RequestRefused(RequestRefused.Kind.LOCKED, overlap.get())
+                    .ofStart(runbook.getName(), lease.cluster());
         }
         inForce.keepFor(lease);
         // each cluster learns of one run: of a series over its nodes, or of its own run in a site

@@ -5,8 +5,8 @@ import io.quiesce.lease.Plans;
 import io.quiesce.lease.StoredPlan;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.FindingSeverity;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.LeaveOut;
 import java.util.List;
 import java.util.Optional;
@@ -67,12 +67,12 @@ final class ApprovePlanRule implements DecisionRule {
         if (!choice.equals(APPROVE)) {
             return;
         }
-        List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> new DecisionRefused(NO_PLAN)));
+        List<Finding> blocking = blocking(plans.of(runId).orElseThrow(() -> RequestRefused.wrong(NO_PLAN)));
         if (!blocking.isEmpty()) {
-            throw new DecisionRefused(
-                    "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
-                            .formatted(Finding.sentences(blocking, NAMED)),
-                    "The plan cannot be approved while something blocks it.");
+            throw RequestRefused.wrong(
+                            "The plan cannot be approved while something blocks it: %s Mend it, reject this plan and start again."
+                                    .formatted(Finding.sentences(blocking, NAMED)))
+                    .withBrief("The plan cannot be approved while something blocks it.");
         }
         plans.approve(runId, person);
         machines.approve(runId);

@@ -11,8 +11,8 @@ import io.quiesce.execution.changes.OpenChanges;
 import io.quiesce.hosts.RunningJob;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.OpenChange;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.transcript.Decisions;
 import io.quiesce.transcript.decisions.DecisionScope;
 import java.util.List;
@@ -92,7 +92,7 @@ final class PatchKill implements DecisionRule {
         if (choice.equals(KILL)
                 && RebootNodes.PHASE.contains(scope.step())
                 && patches(runId, scope).isEmpty()) {
-            throw new DecisionRefused("No patch of this run is running on these nodes.");
+            throw RequestRefused.wrong("No patch of this run is running on these nodes.");
         }
     }
 }

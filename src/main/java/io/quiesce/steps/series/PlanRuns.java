@@ -8,8 +8,8 @@ import io.quiesce.lease.ReadOnlyRun;
 import io.quiesce.lease.ReadOnlyRuns;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Readiness.Answer;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.readonly.ReadOnlyStarts;
-import io.quiesce.runbooks.refusals.Refusal;
 import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.series.Turn;
@@ -106,7 +106,7 @@ final class PlanRuns {
                     variables(context.lease(), series, turn));
             return true;
         } catch (RuntimeException problem) {
-            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
             store.refused(series.runId(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }

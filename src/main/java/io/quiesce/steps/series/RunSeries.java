@@ -12,7 +12,7 @@ import io.quiesce.lease.PlannedChild;
 import io.quiesce.plan.Finding;
 import io.quiesce.plan.Naming;
 import io.quiesce.plan.OpenChange;
-import io.quiesce.runbooks.refusals.Refusal;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.series.Series;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.series.TurnProgress;
@@ -148,7 +148,7 @@ final class RunSeries implements Step {
             context.note("The run %s was started for %s.".formatted(child.id(), turn.name()));
             return true;
         } catch (RuntimeException problem) {
-            Refusal refusal = Refusal.among(problem).orElseThrow(() -> problem);
+            RequestRefused refusal = RequestRefused.among(problem).orElseThrow(() -> problem);
             store.refused(context.runId(), turn.name(), String.valueOf(refusal.getMessage()));
             return false;
         }

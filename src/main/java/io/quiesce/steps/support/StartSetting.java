@@ -1,6 +1,7 @@
 package io.quiesce.steps.support;
 
 import io.quiesce.inventory.WrittenDuration;
+import io.quiesce.refusal.RequestRefused;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A start variable of a runbook, other than cluster and reason.
  *
  * @param defaultValue null if the variable is required
- * @param check returns the value to store, or throws {@link StartRefused}
+ * @param check returns the value to store, or throws {@link RequestRefused}
  */
 public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> check) {
 
@@ -31,7 +32,7 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
     public static StartSetting choice(String name, String one, String other, String usual) {
         return new StartSetting(usual, value -> {
             if (!value.equals(one) && !value.equals(other)) {
-                throw new StartRefused(
+                throw RequestRefused.wrong(
                         "The variable '%s' is '%s', expected %s or %s.".formatted(name, value, one, other));
             }
             return value;
@@ -40,11 +41,11 @@ public record StartSetting(@Nullable String defaultValue, UnaryOperator<String> 
 
     private static String drainLimit(String value) {
         Duration limit = WrittenDuration.parse(value.strip())
-                .orElseThrow(() -> new StartRefused(
+                .orElseThrow(() -> RequestRefused.wrong(
                         "The time limit (drainLimit) is '%s', expected a time such as 30 minutes, 2h or 1:30."
                                 .formatted(value)));
         if (limit.isNegative() || limit.isZero() || limit.compareTo(MAX_DRAIN_LIMIT) > 0) {
-            throw new StartRefused("The time limit (drainLimit) is '%s', expected 1 second to %d days."
+            throw RequestRefused.wrong("The time limit (drainLimit) is '%s', expected 1 second to %d days."
                     .formatted(value, MAX_DRAIN_LIMIT.toDays()));
         }
         return limit.toString();

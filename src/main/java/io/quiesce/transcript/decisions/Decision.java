@@ -61,4 +61,9 @@ public record Decision(
     public boolean skipsWork() {
         return is(SKIP) && objects().stream().noneMatch(object -> object.startsWith(ACCEPTED));
     }
+
+    /** Whether something was forced, skipped or accepted after a failure. */
+    public boolean overrides() {
+        return forceful ? confirmation.isPresent() : DecisionEvents.OVERRIDING.contains(choice);
+    }
 }

@@ -23,7 +23,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 public final class DecisionEvents {
 
     /** The choices that go on past a failure or an unfinished wait. */
-    private static final Set<String> OVERRIDING = Set.of(Decision.SKIP, Decision.PROCEED, "accept");
+    static final Set<String> OVERRIDING = Set.of(Decision.SKIP, Decision.PROCEED, "accept");
 
     /** A check that names no object stands for its sentence, as in "Disks on db-2: 1 has failed". A host wrote that. */
     private static final Pattern QUOTE = Pattern.compile("(?s): \\S*\\s.*");
@@ -47,7 +47,20 @@ public final class DecisionEvents {
             String choice,
             String label,
             String comment,
-            String shown) {
+            String shown,
+            String forceRequest) {
+
+        /** Returns the objects of a request for force as both people saw them; none for any other answer. */
+        List<String> forced() {
+            List<String> names = new ArrayList<>();
+            for (JsonNode object :
+                    Json.parse(forceRequest).orElse(MissingNode.getInstance()).path("what")) {
+                String name = QUOTE.matcher(object.path("what").asText("")).replaceFirst("");
+                String node = object.path("node").asText("");
+                names.add(node.isEmpty() || name.isEmpty() || name.equals(node) ? name : name + " on " + node);
+            }
+            return names.contains("") ? List.of() : names.stream().distinct().toList();
+        }
 
         JsonNode shown(String variable) {
             return Json.parse(shown).orElse(MissingNode.getInstance()).path(variable);
@@ -119,15 +132,18 @@ public final class DecisionEvents {
         };
     }
 
-    /** Names accepted findings by code and subject, because their sentences may quote a host. */
+    /** Names accepted findings twice: by code for programs, and as the plan has worded them. */
     private static AuditEvent approval(Row row) {
         JsonNode plan = row.shown("planView");
         List<String> accepted = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         for (JsonNode finding : plan.path("findings")) {
             if (finding.path("severity").asText().equals("needs consent")) {
                 accepted.add((finding.path("code").asText("") + " "
                                 + finding.path("subject").asText(""))
                         .strip());
+                sentences.add(finding.path("subject").asText("") + ": "
+                        + finding.path("text").asText(""));
             }
         }
         String warnings = accepted.size() == 1 ? "a warning" : accepted.size() + " warnings";
@@ -135,7 +151,8 @@ public final class DecisionEvents {
                         AuditKind.PLAN_APPROVED,
                         accepted.isEmpty() ? "Approved the plan" : "Approved the plan and accepted " + warnings)
                 .with("startedBy", plan.path("startedBy").asText(""))
-                .with("accepted", String.join(", ", accepted));
+                .with("accepted", String.join(", ", accepted))
+                .with("warnings", String.join(" ", sentences));
         return accepted.isEmpty() ? event : event.asForced();
     }
 
@@ -175,12 +192,17 @@ public final class DecisionEvents {
                 choice,
                 "",
                 force.path("comment").asText(""),
-                "{}");
+                "{}",
+                "");
     }
 
     private static String choice(Row row, DecisionScope scope) {
         String choice = "'%s'".formatted(row.label().isEmpty() ? row.choice() : row.label());
-        return (scope.objects().isEmpty() ? choice : choice + " for " + names(scope)) + circumstances(row);
+        return (scope.objects().isEmpty()
+                        ? choice
+                        : choice + " for "
+                                + (row.forced().isEmpty() ? names(scope) : Naming.firstFew(row.forced(), NAMED)))
+                + circumstances(row);
     }
 
     private static String circumstances(Row row) {
@@ -247,6 +269,7 @@ public final class DecisionEvents {
                 row.getString("choice"),
                 Objects.toString(row.getString("choice_label"), ""),
                 row.getString("comment_text"),
-                row.getString("shown"));
+                row.getString("shown"),
+                Objects.toString(row.getString("force_request"), ""));
     }
 }

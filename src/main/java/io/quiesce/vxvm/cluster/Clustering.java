@@ -88,7 +88,7 @@ public final class Clustering {
     /** Runs {@code vxclustadm setmaster HOST}. The target must be the current master. */
     public Reading<ActReceipt> handMasterTo(Target on, String host) {
         String line = CommandLine.of("vxclustadm", "setmaster", VeritasNames.host(host));
-        return act(on, Label.of("set-master", host), line);
+        return act(on, Label.of("set-master", host), line, "Hand the master role to " + host);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class Clustering {
                                 LEAVE, VeritasPath.with(CommandLine.of("vxclustadm", "stopnode")), LAUNCH_DEADLINE);
                     case SERVICEGUARD, UNCLEAR -> throw wrongActor("leave", on, actor);
                 };
-        return ActReceipt.unlessKilled(runner, on, leave);
+        return ActReceipt.unlessKilled(runner, on, leave.describedAs("Leave the cluster"));
     }
 
     /**
@@ -123,9 +123,14 @@ public final class Clustering {
         return switch (actor) {
             case VCS -> {
                 String script = joinUnderVcs(VeritasNames.group(group), VeritasNames.system(system));
-                yield ActReceipt.by(runner, on, Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE));
+                yield ActReceipt.by(
+                        runner,
+                        on,
+                        Command.longAct(JOIN, VeritasPath.with(script), LAUNCH_DEADLINE)
+                                .describedAs("Join the cluster"));
             }
-            case NONE -> act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"));
+            case NONE ->
+                act(on, JOIN, CommandLine.of("vxclustadm", "-m", "vcs", "-t", "gab", "startnode"), "Join the cluster");
             case SERVICEGUARD, UNCLEAR -> throw wrongActor("join", on, actor);
         };
     }
@@ -148,8 +153,9 @@ public final class Clustering {
                 state, CommandLine.leavingDaemon("hastart"), TRIES, awk, TRIES, groupState, online);
     }
 
-    private Reading<ActReceipt> act(Target on, String id, String script) {
-        return ActReceipt.by(runner, on, Command.act(id, VeritasPath.with(script), DEADLINE));
+    private Reading<ActReceipt> act(Target on, String id, String script, String purpose) {
+        return ActReceipt.by(
+                runner, on, Command.act(id, VeritasPath.with(script), DEADLINE).describedAs(purpose));
     }
 
     private static IllegalArgumentException wrongActor(String verb, Target on, Actor actor) {

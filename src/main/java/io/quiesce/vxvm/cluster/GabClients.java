@@ -26,11 +26,18 @@ public record GabClients(CommandRunner runner) {
 
     /** Closes port h. Every service group must be offline on the node, or VCS stops it without a failover. */
     public Reading<ActReceipt> stopVcs(Target on) {
-        return ActReceipt.by(runner, on, Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE));
+        return ActReceipt.by(
+                runner,
+                on,
+                Command.act("stop-vcs", VeritasPath.with(STOP_VCS), DEADLINE).describedAs("Stop VCS"));
     }
 
     /** Closes port f. */
     public Reading<ActReceipt> stopCfs(Target on) {
-        return ActReceipt.by(runner, on, Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE));
+        return ActReceipt.by(
+                runner,
+                on,
+                Command.act("stop-cfs", VeritasPath.with(STOP_CFS), DEADLINE)
+                        .describedAs("Stop the cluster file system"));
     }
 }

@@ -35,7 +35,8 @@ public final class Mounts {
     /** Makes the target node the CFS primary of a mount point: {@code fsclustadm -v setprimary POINT}. */
     public Reading<ActReceipt> makePrimary(Target on, String point) {
         String line = CommandLine.of("fsclustadm", "-v", "setprimary", VeritasNames.mountPoint(point));
-        return ActReceipt.by(runner, on, act("make-primary", point, line));
+        return ActReceipt.by(
+                runner, on, act("make-primary", point, line).describedAs("Make this node the primary of " + point));
     }
 
     /**
@@ -63,7 +64,7 @@ public final class Mounts {
         String line = mount.lock()
                 ? CommandLine.of("vxumount", "-o", "mntunlock=" + VeritasNames.lockKey(mount.lockKey()), point)
                 : CommandLine.of("umount", point);
-        return act("unmount", point, line);
+        return act("unmount", point, line).describedAs("Unmount " + point);
     }
 
     /**
@@ -77,7 +78,7 @@ public final class Mounts {
         String source = VeritasNames.mountPoint(device);
         String point = VeritasNames.mountPoint(mount.point());
         String line = CommandLine.of("mount", "-t", "vxfs", "-o", options, source, point);
-        return act("mount", mount.point(), line);
+        return act("mount", mount.point(), line).describedAs("Mount " + mount.point());
     }
 
     /** Whether the mount is unlocked, or has a key that {@code vxumount} cannot mistake for further options. */

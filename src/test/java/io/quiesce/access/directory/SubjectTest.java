@@ -1,21 +1,33 @@
 package io.quiesce.access.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.access.directory.DirectoryPerson.Standing;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SubjectTest {
 
-    private static final Set<String> GROUPS = Set.of("operator");
+    private static final Instant NOW = Instant.parse("2026-03-01T03:00:00Z");
     private static final List<String> USERS = List.of("Olga", "jane", "rita", "gone");
     private static final List<Subject> KNOWN = List.of(
-            new Subject("ldap", "1", "jane", "jane", "jane@example.org", GROUPS, Instant.EPOCH),
-            new Subject("ldap", "2", "rita", "rita.roe", "", GROUPS, Instant.EPOCH),
-            new Subject("ldap", "3", "gone", "gone", "", Set.of(), null));
+            known("jane", Persons.of("ldap", "1", "jane", "jane@example.org", "operator")),
+            known("rita", Persons.of("ldap", "2", "rita.roe", "", "operator")),
+            known("gone", Persons.of("ldap", "3", "gone", "")));
+
+    private static Subject known(String user, DirectoryPerson person) {
+        return Subject.unasked(person.source(), person.subject(), user, "", "").answered(person, Instant.EPOCH);
+    }
+
+    private static DirectoryPerson jane(Memberships memberships, Standing standing) {
+        return new DirectoryPerson("ldap", "1", "jane", "", "", "", true, memberships, standing);
+    }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(
@@ -25,8 +37,9 @@ class SubjectTest {
                     a renamed person,              ldap, 1, olga,     '',                jane
                     a reused name,                 ldap, 9, JANE,     jane@example.org,  NAME_TAKEN
                     a second source,               oidc, 1, Jane,     JANE@example.org,  jane
-                    a second source after a rename,oidc, 9, rita.roe, r@example.org,     rita
-                    another mail address,          oidc, 9, jane,     other@example.org, NAME_TAKEN
+                    no address on either side,     oidc, 9, rita.roe, '',                NOT_JOINED
+                    an address on one side,        oidc, 9, JANE,     '',                NOT_JOINED
+                    another mail address,          oidc, 9, jane,     other@example.org, NOT_JOINED
                     a name given up,               oidc, 9, rita,     '',                NAME_TAKEN
                     the name of a leaver,          oidc, 9, gone,     '',                NAME_TAKEN
                     a local name in another case,  ldap, 9, oLGA,     '',                LOCAL_ACCOUNT
@@ -37,11 +50,45 @@ class SubjectTest {
     void decidesWhichUserAPersonIs(String what, String source, String id, String name, String mail, String expected) {
         String user;
         try {
-            user = Subject.userFor(new DirectoryPerson(source, id, name, "", "", mail, GROUPS), KNOWN, USERS);
+            user = Subject.userFor(Persons.of(source, id, name, mail, "operator"), KNOWN, USERS);
         } catch (NotAdmitted refused) {
             user = refused.reason().name();
         }
 
         assertThat(user).isEqualTo(expected);
+    }
+
+    @Test
+    void anAddressThatIsNotVerifiedJoinsNobody() {
+        DirectoryPerson claimant = Persons.unverified(Persons.of("oidc", "9", "jane", "jane@example.org", "auditor"));
+
+        assertThatThrownBy(() -> Subject.userFor(claimant, KNOWN, USERS))
+                .hasMessageContaining("ask an administrator to join");
+    }
+
+    @Test
+    void aGroupThatCannotBeAskedKeepsOnlyItsOwnMembersAndDoesNotConfirmThem() {
+        Map<String, Set<String>> ops = Map.of("cn=ops", Set.of("operator"));
+        Map<String, Set<String>> typo = Map.of("cn=typo", Set.of("operator"));
+        Subject member = known("jane", jane(new Memberships(ops, typo), Standing.GOOD));
+        DirectoryPerson moved = jane(new Memberships(Map.of(), ops), Standing.GOOD);
+
+        Subject unsure = member.answered(moved, NOW).answered(moved, NOW);
+        Subject removed = member.answered(jane(new Memberships(Map.of(), typo), Standing.GOOD), NOW);
+
+        assertThat(unsure.groups()).containsExactly("operator");
+        assertThat(unsure.confirmedAt()).isEqualTo(Instant.EPOCH);
+        assertThat(removed.groups()).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatLagsBehindChangesNoPassword() {
+        Memberships ops = new Memberships(Map.of("cn=ops", Set.of("operator")), Map.of());
+        DirectoryPerson current = jane(ops, new Standing(false, NOW));
+        Subject subject = known("jane", current).answered(jane(ops, new Standing(false, NOW.minusSeconds(60))), NOW);
+
+        assertThat(subject.hasNewPassword(current)).isFalse();
+        assertThat(subject.hasNewPassword(jane(ops, new Standing(false, NOW.plusSeconds(1)))))
+                .isTrue();
     }
 }

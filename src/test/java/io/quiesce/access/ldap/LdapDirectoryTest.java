@@ -8,15 +8,16 @@ import static org.awaitility.Awaitility.await;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import io.quiesce.access.directory.DirectoryPerson;
-import io.quiesce.access.directory.DirectoryRefusal;
 import io.quiesce.access.directory.PasswordDirectory.Answer;
 import io.quiesce.access.directory.SsoSettings;
 import io.quiesce.access.directory.WrongSsoSetting;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.secrets.SecretFetcher;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,8 @@ class LdapDirectoryTest {
         return new LdapDirectory(
                 binder.bindOrCreate("quiesce.ldap", LdapSettings.class),
                 binder.bindOrCreate("quiesce.sso", SsoSettings.class),
-                new SecretFetcher(Map.of("BIND", TestDirectory.READERS_PASSWORD, "PATH", System.getenv("PATH"))));
+                new SecretFetcher(Map.of("BIND", TestDirectory.READERS_PASSWORD, "PATH", System.getenv("PATH"))),
+                Clock.systemUTC());
     }
 
     private DirectoryPerson jane() {
@@ -74,8 +76,8 @@ class LdapDirectoryTest {
 
     private void assertUnavailable() {
         LdapDirectory client = client();
-        assertThatThrownBy(() -> client.check("jane", PASSWORD)).isInstanceOf(DirectoryRefusal.class);
-        assertThatThrownBy(() -> client.lookUp(List.of("any"))).isInstanceOf(DirectoryRefusal.class);
+        assertThatThrownBy(() -> client.check("jane", PASSWORD)).isInstanceOf(RequestRefused.class);
+        assertThatThrownBy(() -> client.lookUp(List.of("any"))).isInstanceOf(RequestRefused.class);
     }
 
     @ParameterizedTest
@@ -88,8 +90,13 @@ class LdapDirectoryTest {
                 .getAttributeValue("entryUUID");
 
         assertThat(jane())
-                .isEqualTo(new DirectoryPerson(
-                        "ldap", uuid, "Jane", "", "Doe", "Jane@example.org", Set.of("operator", "storage-team")));
+                .extracting(
+                        DirectoryPerson::subject,
+                        DirectoryPerson::name,
+                        DirectoryPerson::lastName,
+                        DirectoryPerson::mail,
+                        DirectoryPerson::groups)
+                .containsExactly(uuid, "Jane", "Doe", "Jane@example.org", Set.of("operator", "storage-team"));
         assertThat(client().check("jane", "wrong")).isEqualTo(new Answer(true, Optional.empty()));
         assertThat(client().check("jane", "")).isEqualTo(new Answer(true, Optional.empty()));
     }
@@ -204,7 +211,7 @@ class LdapDirectoryTest {
                 connection.getOutputStream().write(HexFormat.of().parseHex("300c02010178070a010004000400"));
 
                 await().forever().until(login::isDone);
-                assertThatThrownBy(login::join).hasCauseInstanceOf(DirectoryRefusal.class);
+                assertThatThrownBy(login::join).hasCauseInstanceOf(RequestRefused.class);
             }
         }
     }

@@ -2,19 +2,12 @@ package io.quiesce.access.ldap;
 
 import static io.quiesce.access.ldap.TestDirectory.BASE;
 import static io.quiesce.access.ldap.TestDirectory.PASSWORD;
-import static io.quiesce.access.ldap.TestDirectory.READER;
-import static io.quiesce.access.ldap.TestDirectory.READERS_PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.unboundid.ldap.sdk.LDAPConnection;
-import io.quiesce.FreePort;
 import io.quiesce.Part;
 import io.quiesce.access.WithDirectory;
 import io.quiesce.scenario.browser.RealBrowser;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,81 +27,36 @@ import org.springframework.test.context.TestPropertySource;
 @Tag(Part.DIRECTORIES)
 class SlapdIT extends WithDirectory {
 
-    private static final Path PROGRAMS = Path.of("target/slapd").toAbsolutePath();
     private static final String JANE = "cn=Doe\\, Jane," + BASE;
 
-    private static Process slapd;
-    private static LDAPConnection admin;
-    private static Map<String, String> settings;
+    private static Slapd slapd;
 
     @RegisterExtension
     final RealBrowser browser = new RealBrowser();
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        Path program = PROGRAMS.resolve("usr/sbin/slapd");
-        assumeTrue(Files.isExecutable(program), "slapd is missing: run .ci/slapd");
-        TestCertificate certificate = TestCertificate.of("127.0.0.1", folder);
-        Path configuration = Files.writeString(
-                folder.resolve("slapd.conf"),
-                """
-                include %1$s/etc/ldap/schema/core.schema
-                include %1$s/etc/ldap/schema/cosine.schema
-                include %1$s/etc/ldap/schema/inetorgperson.schema
-                modulepath %1$s/usr/lib/ldap
-                moduleload back_mdb
-                allow bind_anon_dn
-                TLSCertificateFile %2$s
-                TLSCertificateKeyFile %3$s
-                database mdb
-                directory %4$s
-                suffix %5$s
-                rootdn %6$s
-                rootpw %7$s
-                access to attrs=userPassword by tls_ssf=128 anonymous auth
-                access to * by users read
-                """
-                        .formatted(
-                                PROGRAMS,
-                                certificate.file(),
-                                certificate.key(),
-                                folder,
-                                BASE,
-                                READER,
-                                READERS_PASSWORD));
-        int ldapPort = FreePort.find();
-        String url = "ldap://127.0.0.1:" + ldapPort;
-        ProcessBuilder command = new ProcessBuilder(
-                        program.toString(), "-d", "none", "-f", configuration.toString(), "-h", url)
-                .redirectErrorStream(true)
-                .redirectOutput(Path.of("target/slapd.log").toFile());
-        command.environment()
-                .put("LD_LIBRARY_PATH", PROGRAMS.resolve("libraries").toString());
-        slapd = command.start();
-        eventually().until(() -> (admin = new LDAPConnection("127.0.0.1", ldapPort, READER, READERS_PASSWORD)) != null);
-        admin.add("dn: " + BASE, "objectClass: domain", "dc: example");
-        admin.add(
+        slapd = new Slapd(folder);
+        slapd.admin.add(
                 "dn: " + JANE,
                 "objectClass: inetOrgPerson",
                 "cn: Doe, Jane",
                 "sn: Doe",
                 "uid: Jane",
                 "userPassword: " + PASSWORD);
-        admin.add("dn: " + TestDirectory.group("ops"), "objectClass: groupOfNames", "cn: ops", "member: " + JANE);
-        settings = TestDirectory.settings(url, certificate, folder);
-        settings.put("quiesce.sso.groups.administrator.ldap", TestDirectory.group("ops"));
+        slapd.admin.add("dn: " + TestDirectory.group("ops"), "objectClass: groupOfNames", "cn: ops", "member: " + JANE);
+        slapd.settings.put("quiesce.sso.groups.administrator.ldap", TestDirectory.group("ops"));
     }
 
     @DynamicPropertySource
     static void settings(DynamicPropertyRegistry registry) {
-        settings.forEach((name, value) -> registry.add(name, () -> value));
+        slapd.settings.forEach((name, value) -> registry.add(name, () -> value));
     }
 
     @AfterAll
     static void stop() throws InterruptedException {
         if (slapd != null) {
-            slapd.destroy();
-            slapd.waitFor();
+            slapd.stop();
         }
     }
 
@@ -126,7 +74,7 @@ class SlapdIT extends WithDirectory {
                     .isEmpty());
         }
 
-        admin.delete(JANE);
+        slapd.admin.delete(JANE);
         eventually()
                 .untilAsserted(() -> assertThat(open("/runs").getCurrentUrl()).contains("/login"));
 

@@ -28,14 +28,22 @@ class ClaimsTest {
                 "groups", List.of("ops", "administrator")));
 
         assertThat(claims.person(settings("name-claim", "upn"), sso))
-                .isEqualTo(new DirectoryPerson(
+                .extracting(
+                        DirectoryPerson::source,
+                        DirectoryPerson::subject,
+                        DirectoryPerson::name,
+                        DirectoryPerson::firstName,
+                        DirectoryPerson::mail,
+                        DirectoryPerson::isMailVerified,
+                        DirectoryPerson::groups)
+                .containsExactly(
                         "https://localhost/realms/it",
                         "7",
                         "Jane",
                         "Jane",
-                        "",
                         "jane@example.org",
-                        Set.of("operator")));
+                        false,
+                        Set.of("operator"));
     }
 
     @Test
@@ -52,5 +60,14 @@ class ClaimsTest {
         assertThat(claims.texts("https://example.org/groups")).containsExactly("dotted");
         assertThat(claims.texts("realm_access")).isEmpty();
         assertThat(claims.texts("one.more")).isEmpty();
+    }
+
+    @Test
+    void anOverageMarkerIsNoEmptyListOfGroups() {
+        assertThat(new Claims(Map.of("_claim_names", Map.of("groups", "src1"))).omitsGroups("groups"))
+                .isTrue();
+        assertThat(new Claims(Map.of("hasgroups", true)).omitsGroups("groups")).isTrue();
+        assertThat(new Claims(Map.of("hasgroups", true)).omitsGroups("roles")).isFalse();
+        assertThat(new Claims(Map.of()).omitsGroups("groups")).isFalse();
     }
 }

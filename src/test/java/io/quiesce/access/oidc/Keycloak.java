@@ -5,17 +5,20 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quiesce.FreePort;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
 /** The Keycloak that {@code .ci/keycloak} unpacks, on loopback, with a database in memory and the manual's client. */
-final class Keycloak {
+public final class Keycloak {
 
     static final String PASSWORD = "a-password";
 
@@ -46,7 +49,7 @@ final class Keycloak {
     private final Process server;
 
     /** Starts the server, or skips the test if it is missing. */
-    Keycloak() throws IOException {
+    public Keycloak() throws IOException {
         assumeTrue(Files.isExecutable(PROGRAM), "Keycloak is missing: run .ci/keycloak");
         ProcessBuilder command = new ProcessBuilder(
                         PROGRAM.toString(),
@@ -67,18 +70,51 @@ final class Keycloak {
         server = command.start();
     }
 
-    String issuer() {
+    public String issuer() {
         return root + "/realms/it";
     }
 
     /** Waits for the server, and sets it up for the Quiesce at this address. */
-    void createRealm(String quiesce) {
+    public void createRealm(String quiesce) {
         await().atMost(Duration.ofMinutes(4))
                 .pollInterval(Duration.ofSeconds(1))
                 .failFast("see target/keycloak.log", () -> !server.isAlive())
                 .ignoreExceptions()
                 .until(() -> !adminToken().isEmpty());
         change(HttpMethod.POST, "", REALM.formatted(quiesce, PASSWORD, MockProvider.CLIENT, MockProvider.SECRET));
+    }
+
+    /** Adds a member of the group {@code ops}. */
+    public void add(String name, String mail, boolean isVerified) {
+        change(
+                HttpMethod.POST,
+                "/it/users",
+                """
+                {"username": "%s", "enabled": true, "email": "%s", "emailVerified": %s, "firstName": "Any", "lastName": "Body",
+                 "groups": ["/ops"], "credentials": [{"type": "password", "value": "%s"}]}
+                """
+                        .formatted(name, mail, isVerified, PASSWORD));
+    }
+
+    /** Fills in the login page at this address, and returns where Keycloak sends the browser. */
+    public String logIn(String address, String name) {
+        ResponseEntity<String> page =
+                http.get().uri(URI.create(address)).retrieve().toEntity(String.class);
+        String action = page.getBody()
+                .replaceFirst("(?s).*?<form [^>]*action=\"([^\"]+)\".*", "$1")
+                .replace("&amp;", "&");
+        String cookies = page.getHeaders().get("Set-Cookie").stream()
+                .map(cookie -> cookie.replaceFirst(";.*", ""))
+                .collect(Collectors.joining("; "));
+        return http.post()
+                .uri(URI.create(action))
+                .header("Cookie", cookies)
+                .contentType(MediaType.APPLICATION_FORM_URLENCODED)
+                .body("username=%s&password=%s".formatted(name, PASSWORD))
+                .retrieve()
+                .toBodilessEntity()
+                .getHeaders()
+                .getFirst("Location");
     }
 
     /** @param path below {@code /admin/realms} */
@@ -92,7 +128,7 @@ final class Keycloak {
                 .toBodilessEntity();
     }
 
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         server.descendants().forEach(ProcessHandle::destroy);
         server.destroy();
         server.waitFor();

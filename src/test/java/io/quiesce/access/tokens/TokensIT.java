@@ -12,6 +12,7 @@ import io.quiesce.api.TokenRequest;
 import io.quiesce.audit.AuditInMemory;
 import io.quiesce.basics.ServiceAccounts;
 import io.quiesce.basics.Sha256;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.transcript.TestRows;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -97,8 +98,8 @@ class TokensIT {
     }
 
     private static void assertRefused(HttpStatus status, ThrowingCallable request) {
-        assertThatThrownBy(request).isInstanceOfSatisfying(TokenRefused.class, refused -> assertThat(refused.status())
-                .isEqualTo(status));
+        assertThatThrownBy(request).isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.status())
+                .isEqualTo(status.value()));
     }
 
     @Test

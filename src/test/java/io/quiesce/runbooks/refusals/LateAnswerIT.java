@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.quiesce.InEngine;
 import io.quiesce.Runs;
 import io.quiesce.execution.api.ToldSteps;
+import io.quiesce.refusal.RequestRefused;
 import jakarta.ws.rs.core.Response.Status;
 import java.util.List;
 import java.util.Map;
@@ -180,7 +181,7 @@ class LateAnswerIT {
 
     private static void isTooLate(Throwable late, String sentence) {
         assertThat(late)
-                .isInstanceOfSatisfying(DecisionTooLate.class, told -> assertThat(told.getStatus())
+                .isInstanceOfSatisfying(RequestRefused.class, told -> assertThat(told.getStatus())
                         .isEqualTo(Status.CONFLICT))
                 .hasMessageContaining(sentence);
     }

@@ -2,6 +2,7 @@ package io.quiesce.runbooks.refusals;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.refusals.RefusedRequest.RequestTarget;
 import java.util.List;
 import org.camunda.bpm.engine.AuthorizationException;
@@ -13,7 +14,8 @@ class RefusedRequestTest {
 
     @Test
     void findsTheRefusalInsideAnEngineException() {
-        DecisionRefused refused = new DecisionRefused("The decision 'x' is unknown.").in("run");
+        RequestRefused refused =
+                RequestRefused.wrong("The decision 'x' is unknown.").inRun("run");
         RuntimeException wrapped = new ProcessEngineException("while invoking the listener", refused);
 
         assertThat(RefusedRequest.of(wrapped))
@@ -22,22 +24,8 @@ class RefusedRequestTest {
 
     @Test
     void namesTheRequestBeforeTheReason() {
-        assertThat(RefusedRequest.of(new NotNow()))
+        assertThat(RefusedRequest.of(RequestRefused.wrong("Not now.").ofStart("Shut down", "ovs-lab")))
                 .contains(new RefusedRequest(RequestTarget.RUN, "", "Shut down, ovs-lab: Not now."));
-    }
-
-    private static final class NotNow extends ProcessEngineException implements Refusal {
-
-        private static final long serialVersionUID = 1L;
-
-        NotNow() {
-            super("Not now.");
-        }
-
-        @Override
-        public String requestDescription() {
-            return "Shut down, ovs-lab";
-        }
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.api.AnswerRequest;
 import io.quiesce.basics.Json;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.QuestionPlan;
 import io.quiesce.runs.questions.OpenQuestion;
-import io.quiesce.runs.visitor.RunRefused;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +43,7 @@ class QuestionBodiesTest {
 
     private static void assertRefused(QuestionPlan plan, String hash, HttpStatus status) {
         assertThatThrownBy(() -> approve(plan, hash))
-                .isInstanceOfSatisfying(RunRefused.class, refused -> assertThat(refused.status())
+                .isInstanceOfSatisfying(RequestRefused.class, refused -> assertThat(refused.status())
                         .isEqualTo(status));
     }
 

@@ -3,7 +3,7 @@ package io.quiesce.runs.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quiesce.runs.visitor.RunRefused;
+import io.quiesce.refusal.RequestRefused;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
@@ -31,13 +31,13 @@ class AuditQueryTest {
     })
     void namesTheParameterThatIsWrong(String name, String value) {
         assertThatThrownBy(() -> of(Map.of(name, value)))
-                .isInstanceOf(RunRefused.class)
+                .isInstanceOf(RequestRefused.class)
                 .hasMessageContaining("'" + name + "'");
     }
 
     @Test
     void refusesTextThatNoColumnHolds() {
-        assertThatThrownBy(() -> of(Map.of("node", "a\0b"))).isInstanceOf(RunRefused.class);
+        assertThatThrownBy(() -> of(Map.of("node", "a\0b"))).isInstanceOf(RequestRefused.class);
         assertThatThrownBy(() -> of(Map.of("node", "a".repeat(256)))).hasMessageContaining("255");
     }
 

@@ -7,9 +7,9 @@ import io.quiesce.audit.AuditEntry;
 import io.quiesce.audit.AuditEvent;
 import io.quiesce.audit.AuditInMemory;
 import io.quiesce.audit.AuditKind;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.audit.AuditSearch.Found;
 import io.quiesce.runs.audit.AuditSearch.Tab;
-import io.quiesce.runs.visitor.RunRefused;
 import io.quiesce.transcript.TestRows;
 import java.time.Clock;
 import java.time.Instant;
@@ -101,7 +101,7 @@ class AuditSearchTest {
         assertThat(paged).isEqualTo(all);
         assertThat(page.tabs()).map(Tab::countText).startsWith("1,250+", "0", "1,000+", "0", "250");
         assertThat(exported(query("person", "olga"))).isEqualTo(all);
-        assertThatThrownBy(() -> search.page(query("before", "9999"))).isInstanceOf(RunRefused.class);
+        assertThatThrownBy(() -> search.page(query("before", "9999"))).isInstanceOf(RequestRefused.class);
     }
 
     @Test
@@ -187,5 +187,34 @@ class AuditSearchTest {
 
     private static List<Long> numbers(List<AuditEntry> entries) {
         return entries.stream().map(AuditEntry::no).toList();
+    }
+
+    @Test
+    void aWordOfAReasonFindsAllEventsOfItsRunHoweverOldWithAnyOtherFilter() {
+        record(
+                9,
+                event(AuditKind.RUN_STARTED, "olga", "start", "ceph", "")
+                        .withRun("run-1")
+                        .withComment("CHG-2041: new UPS"));
+        record(
+                8,
+                event(AuditKind.FORCED, "olga", "force", "ceph", "ce-1")
+                        .withRun("run-1")
+                        .withSecondPerson("abe")
+                        .asForced());
+        record(
+                7,
+                event(AuditKind.FORCED, "olga", "other", "ceph", "ce-1")
+                        .withRun("run-2")
+                        .asForced());
+        assertThat(texts("text", "chg-2041")).containsExactly("force", "start");
+
+        fill(AuditSearch.RECENT + 1);
+
+        assertThat(texts("text", "CHG-2041")).containsExactly("force", "start");
+        assertThat(texts("text", "CHG-2041", "forced", "yes")).containsExactly("force");
+        assertThat(texts("text", "CHG-2041 forc", "person", "olga", "kind", "decisions"))
+                .containsExactly("force");
+        assertThat(exported(query("text", "CHG-2041", "node", "ce-1"))).hasSize(1);
     }
 }

@@ -3,9 +3,9 @@ package io.quiesce.runs.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runs.history.RunState;
 import io.quiesce.runs.search.RunQuery.Order;
-import io.quiesce.runs.visitor.RunRefused;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Map;
@@ -82,7 +82,7 @@ class RunQueryTest {
                     """)
     void refusesAnInvalidParameterAndNamesIt(String name, String value, String sentence) {
         assertThatThrownBy(() -> query(Map.of(name, value)))
-                .isInstanceOf(RunRefused.class)
+                .isInstanceOf(RequestRefused.class)
                 .hasMessage(sentence);
     }
 

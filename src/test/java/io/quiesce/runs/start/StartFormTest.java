@@ -3,8 +3,8 @@ package io.quiesce.runs.start;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.forms.FormReader;
-import io.quiesce.runs.visitor.RunRefused;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ class StartFormTest {
         Map<String, String> sent = key.equals("comment") ? Map.of(key, value) : Map.of("comment", "CHG-1", key, value);
 
         assertThatThrownBy(() -> form.variables(sent))
-                .isInstanceOf(RunRefused.class)
+                .isInstanceOf(RequestRefused.class)
                 .hasMessage(sentence);
     }
 

@@ -113,7 +113,7 @@ class ShutdownBench {
         assertThat(second.ownOfAll()).as("share of Quiesce itself").isLessThan(LARGEST_OWN_SHARE);
     }
 
-    private static Run shutDown(int port) {
+    static Run shutDown(int port) {
         Run run = Run.start(port, "open-vstorage-shutdown", ScenarioIT.SHUTDOWN);
         run.approve();
         // polls rarely, because frequent requests would distort the measurement

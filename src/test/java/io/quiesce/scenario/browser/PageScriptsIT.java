@@ -315,7 +315,7 @@ class PageScriptsIT {
                   post: async (path, { decision }) => events.push(decision),
                   live: async () => { events.push('poll'); return states.shift(); },
                 };
-                const started = new Promise(resolve => { HTMLFormElement.prototype.submit = function () { resolve(this.action); }; });
+                const started = new Promise(resolve => { navigation.onnavigate = event => { event.preventDefault(); resolve(event.destination.url); }; });
                 askAbout([check('Quorum', 'c', 'critical', 'blocks')]);
                 const shown = [...texts('.ask-sign'), ...texts('.ask-one button')];
                 document.querySelector('.ask-remedy').click();

@@ -3,7 +3,7 @@ package io.quiesce.steps.check;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.transcript.decisions.DecisionScope;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +24,6 @@ class GateRuleTest {
         Throwable refusal =
                 catchThrowable(() -> new GateRule().decidedAlone("run", choice, new DecisionScope(step, Set.of())));
 
-        assertThat(refusal instanceof DecisionRefused).isEqualTo(isRefused);
+        assertThat(refusal instanceof RequestRefused).isEqualTo(isRefused);
     }
 }

@@ -86,7 +86,7 @@ final class CommandsInMemory {
     }
 
     RunScripts scripts(StepContext context) {
-        return new RunScripts(context, ScriptFiles.of(scripts), Map::of, values);
+        return new RunScripts(context, ScriptFiles.of(scripts), Map::of, values, "");
     }
 
     /** The runner of one piece of work, which gives commands their full ids. */

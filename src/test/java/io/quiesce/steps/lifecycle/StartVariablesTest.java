@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Stack;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.rules.model.RunbookStartVariables;
-import io.quiesce.steps.support.StartRefused;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ class StartVariablesTest {
     @ValueSource(strings = {"open-vstorage-shutdowns", "open-vstorage", "shutdown", ""})
     void refusesARunbookIdThatMatchesNoOriginal(String runbook) {
         assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, Map.of("cluster", "c1", "reason", "r")))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(RequestRefused.class)
                 .hasMessageStartingWith("The runbook '" + runbook + "' is none of open-vstorage-health-check, ")
                 .hasMessageEndingWith(", nor by its id a copy of one of them, such as open-vstorage-health-check-….");
     }
@@ -90,7 +90,7 @@ class StartVariablesTest {
         KnownRunbooks runbooks = OurRunbooks.with(new Cluster("site", Stack.called("plain"), List.of(), List.of()));
 
         assertThatThrownBy(() -> runbooks.checkStart(runbook, Map.of("cluster", "site", "reason", "r")))
-                .isInstanceOf(StartRefused.class);
+                .isInstanceOf(RequestRefused.class);
     }
 
     @Test
@@ -249,7 +249,7 @@ class StartVariablesTest {
 
     private static void refuses(String runbook, Map<String, Object> given, String sentence) {
         assertThatThrownBy(() -> RUNBOOKS.checkStart(runbook, given))
-                .isInstanceOf(StartRefused.class)
+                .isInstanceOf(RequestRefused.class)
                 .hasMessageContaining(sentence);
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quiesce.access.directory.DirectoryAccounts;
-import io.quiesce.access.directory.DirectoryPerson;
 import io.quiesce.access.directory.NotAdmitted;
+import io.quiesce.access.directory.Persons;
 import io.quiesce.scenario.Desk;
 import io.quiesce.scenario.Run;
 import io.quiesce.story.Fault;
@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.camunda.bpm.engine.IdentityService;
 import org.junit.jupiter.api.AfterEach;
@@ -92,7 +91,7 @@ class PowerFailureStoriesIT extends Story<ScriptedOpenVStorage> {
     @Test
     void anApprovalHoldsWhileTheDirectoryIsOffButNotOnceItsPersonHasLeft() throws NotAdmitted {
         DirectoryAccounts accounts = beans.getBean(DirectoryAccounts.class);
-        accounts.admit(new DirectoryPerson("ldap", "1", "dora", "", "", "", Set.of("approver")));
+        accounts.admit(Persons.of("ldap", "1", "dora", "", "approver"));
         approveInAdvance();
         jdbc.sql("update approval_in_advance set approved_by = 'dora'").update();
         jdbc.sql("update directory_subject set confirmed_at = timestamp with time zone '2020-01-01 00:00:00Z'")

@@ -292,6 +292,14 @@ class ShutdownStoriesIT extends Story<ScriptedOpenVStorage> {
         run.force(LONG_FLUSH, "proceed");
 
         run.endsAt(IS_OFF);
+        String events = "select text from audit_event where run_id = ? and kind = '%s' order by no";
+        assertThat(run.column(events.formatted("forced"))).last().asString().contains(" on ovs-m2");
+        assertThat(run.column(events.formatted("run-ended")))
+                .singleElement()
+                .asString()
+                .contains("not flushed");
+        assertThat(run.column(events.formatted("host-polled"))).hasSizeBetween(1, 5);
+        assertThat(run.column(events.formatted("host-changed"))).noneMatch(text -> text.contains("Task_"));
     }
 
     // Between the flush and the power-off

@@ -1,8 +1,8 @@
 package io.quiesce.openvstorage.steps.restart;
 
 import io.quiesce.openvstorage.steps.state.RabbitRecord;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.RecordPerRun;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,7 +32,7 @@ final class DecideRabbitMqRule implements DecisionRule {
             rabbitRecords.change(runId, record -> record.afresh(Instant.now(clock)));
         }
         whyNot(runId, choice).ifPresent(why -> {
-            throw new DecisionRefused(why);
+            throw RequestRefused.wrong(why);
         });
     }
 

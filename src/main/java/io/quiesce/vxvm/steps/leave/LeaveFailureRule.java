@@ -1,8 +1,8 @@
 package io.quiesce.vxvm.steps.leave;
 
 import io.quiesce.execution.api.Step;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.vxvm.steps.recovery.SampleRecovery;
@@ -45,17 +45,18 @@ public final class LeaveFailureRule implements DecisionRule {
 
         boolean watchFailed = scope.step().equals(Step.beanOf(SampleRecovery.class));
         if (choice.equals("abandon") && record.isPastReturn() && !watchFailed) {
-            throw new DecisionRefused(record.node() + " may be leaving, or has left: that cannot be abandoned any more."
-                    + " Try again, or skip what could not be proved.");
+            throw RequestRefused.wrong(
+                    record.node() + " may be leaving, or has left: that cannot be abandoned any more."
+                            + " Try again, or skip what could not be proved.");
         }
         if (choice.equals("retry") && NEED_NODE_OUT.contains(scope.step()) && record.leave() == LeaveProgress.BACK) {
-            throw new DecisionRefused(
+            throw RequestRefused.wrong(
                     record.node() + " has joined the cluster again, and a run takes a node out only once."
                             + " Put the node back into service, and start a new run.");
         }
         boolean leaveFailed = scope.step().equals(Step.beanOf(LeaveCluster.class));
         if (choice.equals("skip") && leaveFailed && !record.isPastReturn()) {
-            throw new DecisionRefused(record.node() + " is not leaving, so there is nothing to skip.");
+            throw RequestRefused.wrong(record.node() + " is not leaving, so there is nothing to skip.");
         }
     }
 }

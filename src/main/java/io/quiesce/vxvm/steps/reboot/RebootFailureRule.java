@@ -2,8 +2,8 @@ package io.quiesce.vxvm.steps.reboot;
 
 import io.quiesce.lease.NodeReboot;
 import io.quiesce.lease.NodeReboots;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.runbooks.questions.DecisionRule;
-import io.quiesce.runbooks.refusals.DecisionRefused;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.transcript.decisions.Decision;
 import io.quiesce.transcript.decisions.DecisionScope;
@@ -47,7 +47,7 @@ final class RebootFailureRule implements DecisionRule {
         } else if (scope.step().equals(SharedSteps.REBOOT_HOSTS)
                 && choice.equals(Decision.SKIP)
                 && isRequested(runId)) {
-            throw new DecisionRefused("The node was asked to reboot and may still go down, so it must not rejoin yet."
+            throw RequestRefused.wrong("The node was asked to reboot and may still go down, so it must not rejoin yet."
                     + " Try again, or abandon the run and bring the node back once you have checked it.");
         }
     }

@@ -11,7 +11,7 @@ import io.quiesce.execution.api.StepContext;
 import io.quiesce.execution.api.StepServices;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.ControllersInMemory;
-import io.quiesce.runbooks.refusals.DecisionRefused;
+import io.quiesce.refusal.RequestRefused;
 import io.quiesce.transcript.RunMemosInMemory;
 import io.quiesce.transcript.decisions.DecisionScope;
 import io.quiesce.vxvm.steps.leave.LeaveFailureRule;
@@ -47,7 +47,7 @@ class SampleRecoveryTest {
         assertThatFailure(outcome).hasReason(NOT_IN_INVENTORY).mentions("vx");
         assertThatNoException().isThrownBy(() -> new LeaveFailureRule(records)
                 .check(RUN, "abandon", new DecisionScope("sampleRecovery", Set.of())));
-        assertThatExceptionOfType(DecisionRefused.class).isThrownBy(() -> new LeaveFailureRule(records)
+        assertThatExceptionOfType(RequestRefused.class).isThrownBy(() -> new LeaveFailureRule(records)
                 .check(RUN, "abandon", new DecisionScope("verifyLeave", Set.of())));
     }
 }

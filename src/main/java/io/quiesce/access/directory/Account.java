@@ -1,0 +1,68 @@
+package io.quiesce.access.directory;
+
+import io.quiesce.basics.Administrators;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The subjects of one user, and the rights that follow from them. Pure.
+ *
+ * <p>While it is in doubt whether they are one person, no login may get a group of another source. The account then has
+ * only the groups that all sources grant. If that would cost it the rights of an administrator, the one source that
+ * grants them keeps the account for itself instead.
+ */
+record Account(List<Subject> subjects) {
+
+    boolean isInDoubt() {
+        return present().count() > 1 && subjects.stream().anyMatch(Subject::isInDoubt);
+    }
+
+    /** Whether the sources have settled a doubt, by vouching for one address. */
+    boolean hasOneVerifiedAddress() {
+        return subjects.stream()
+                .allMatch(subject -> subject.hasVerified(subjects.get(0).mail()));
+    }
+
+    /** @param limit a confirmation up to this time is too old */
+    Set<String> groups(Instant limit) {
+        if (!isInDoubt()) {
+            return groupsOf(present().filter(subject -> subject.isConfirmedAfter(limit)));
+        }
+        return soleOwner().map(Subject::groups).orElseGet(() -> groupsOf(present()).stream()
+                .filter(group -> present().allMatch(subject -> subject.groups().contains(group)))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Returns the groups for what the person has approved earlier; empty unless the account is in doubt. */
+    Set<String> groupsForApprovals() {
+        return isInDoubt() ? groupsOf(present()) : Set.of();
+    }
+
+    /** Returns the subject that alone may use the account until the doubt is settled. */
+    Optional<Subject> soleOwner() {
+        List<Subject> administrators = present()
+                .filter(subject -> Administrators.isOne(subject.groups()))
+                .toList();
+        boolean shareOne = Administrators.GROUPS.stream().anyMatch(group -> present()
+                .allMatch(subject -> subject.groups().contains(group)));
+        return isInDoubt() && !shareOne ? administrators.stream().findFirst() : Optional.empty();
+    }
+
+    boolean hasLapsed(Instant limit) {
+        return !subjects.isEmpty()
+                && soleOwner().map(List::of).orElse(subjects).stream()
+                        .noneMatch(subject -> subject.isConfirmedAfter(limit));
+    }
+
+    private Stream<Subject> present() {
+        return subjects.stream().filter(subject -> !subject.groups().isEmpty());
+    }
+
+    private static Set<String> groupsOf(Stream<Subject> some) {
+        return some.flatMap(subject -> subject.groups().stream()).collect(Collectors.toSet());
+    }
+}
