@@ -106,7 +106,7 @@ class RealDirectoriesIT extends WithDirectory {
     @CsvSource({
         "ada, ada@example.org, true, 302",
         "bob, bob@example.org, false, 403",
-        "cy, other@example.org, true, 403"
+        "cyd, other@example.org, true, 403"
     })
     void onlyTheSameVerifiedAddressJoinsANamesake(String name, String mail, boolean isVerified, int status)
             throws Exception {
