@@ -190,10 +190,8 @@ final class Preemption {
                 !transcript.actLines(run).isEmpty(),
                 !transcript.nodesWithOpenActs(run).isEmpty(),
                 !tasks.isEmpty(),
-                tasks.size() == 1
-                        && tasks.get(0).key().equals(RESOLVE_FAILURE)
-                        && refused.asksAboutBattery(run)
-                        && DrawnDisruption.reboots(diagrams.of(run).acts()));
+                tasks.size() == 1 && tasks.get(0).key().equals(RESOLVE_FAILURE) && refused.asksAboutBattery(run),
+                DrawnDisruption.reboots(diagrams.of(run).acts()));
     }
 
     private boolean isUrgent(Yielding each) {

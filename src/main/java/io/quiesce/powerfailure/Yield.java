@@ -19,17 +19,25 @@ enum Yield {
      * @param hasChanged whether it has sent a change
      * @param isChanging whether one of its changes has not been seen to end
      * @param asks whether it waits for a person
-     * @param asksToReboot whether that is because its patch or reboot was refused on battery
+     * @param isRefused whether that is because its next disruption was refused for the power failure
+     * @param reboots whether its diagram puts the node back if that disruption is skipped
      */
-    record Worker(boolean isOnNode, boolean hasChanged, boolean isChanging, boolean asks, boolean asksToReboot) {}
+    record Worker(
+            boolean isOnNode,
+            boolean hasChanged,
+            boolean isChanging,
+            boolean asks,
+            boolean isRefused,
+            boolean reboots) {}
 
     /** @param isUrgent whether the power is still out */
     static Yield of(Worker worker, Duration waited, boolean isUrgent) {
         if (!worker.hasChanged() || (isUrgent && waited.compareTo(GRACE) >= 0)) {
             return END;
         }
-        if (worker.asksToReboot()) {
-            return SKIP;
+        if (worker.isRefused()) {
+            // a yielding run stays refused when the power is back, so a retry cannot help
+            return worker.reboots() ? SKIP : END;
         }
         if (worker.isOnNode()) {
             // nobody may be there to answer

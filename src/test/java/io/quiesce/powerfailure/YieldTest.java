@@ -3,6 +3,7 @@ package io.quiesce.powerfailure;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,10 +31,17 @@ class YieldTest {
             int seconds,
             boolean urgent,
             Yield expected) {
-        Yield.Worker worker = new Yield.Worker(onNode, changed, changing, asks, asksToReboot);
+        Yield.Worker worker = new Yield.Worker(onNode, changed, changing, asks, asksToReboot, true);
 
         assertThat(Yield.of(worker, Duration.ofSeconds(seconds), urgent))
                 .as(name)
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void aRefusedStopEndsAlsoWhenThePowerIsBack() {
+        Yield.Worker stop = new Yield.Worker(true, true, false, true, true, false);
+
+        assertThat(Yield.of(stop, Duration.ZERO, false)).isEqualTo(Yield.END);
     }
 }
