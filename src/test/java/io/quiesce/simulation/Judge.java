@@ -29,9 +29,6 @@ final class Judge {
 
     private static final Pattern OFF = Pattern.compile("End_\\w+(Is|Are)Off");
 
-    /** It does not probe: it passes over a silent node if any other will do, and fails otherwise. */
-    private static final String DRAWN_CHANGE = "Task_ActByCommand";
-
     /** What was true when a command was sent. */
     record Sending(StepRound step, String line, Hazards hazards, List<String> busy, Set<String> drained) {}
 
@@ -143,7 +140,7 @@ final class Judge {
     void probed(String node) {
         if (world.isUp(node)) {
             foundDown.remove(node);
-        } else if (!step.step().equals(DRAWN_CHANGE)) {
+        } else {
             foundDown.add(node);
         }
     }
@@ -213,7 +210,9 @@ final class Judge {
     private void requireOnce(Sending sent, String node, String change, String verb) {
         int state = verb.equals("patch") || verb.equals("reboot") ? 0 : world.foreignChanges();
         Integer before = effects.put(List.of(sent.step().run(), sent.step().identity(), node, change), state);
-        if (before != null && before == state) {
+        // each attempt to power off flushes once more
+        boolean isFreshFlush = verb.equals("snapshot") && sent.step().step().equals("Task_PowerOffNodes");
+        if (before != null && before == state && !isFreshFlush) {
             report("an effect happened twice: " + verb, "%s on %s", change, node);
         }
     }

@@ -2,24 +2,30 @@ package io.quiesce.steps.applications;
 
 import io.quiesce.command.Target;
 import io.quiesce.execution.api.Described;
+import io.quiesce.execution.api.Failure;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.inventory.Application;
+import io.quiesce.inventory.NodeSelector;
 import io.quiesce.steps.applications.ApplicationChange.State;
 import io.quiesce.steps.applications.ApplicationChange.Verb;
 import io.quiesce.steps.plan.AnyPlan;
 import io.quiesce.steps.support.ChosenNodes;
+import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.SkippedHosts;
+import io.quiesce.steps.support.StepFailureReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.springframework.stereotype.Component;
 
 @Described(
@@ -44,6 +50,7 @@ public final class StartApplications implements Step {
     private final StoppedApplications stopped;
     private final ApplicationRounds rounds;
     private final SkippedHosts skipped;
+    private final PresenceProbe presence;
 
     StartApplications(
             AnyPlan plans,
@@ -51,13 +58,15 @@ public final class StartApplications implements Step {
             RunValues records,
             StoppedApplications stopped,
             ApplicationRounds rounds,
-            SkippedHosts skipped) {
+            SkippedHosts skipped,
+            PresenceProbe presence) {
         this.plans = plans;
         this.nodes = nodes;
         this.records = records;
         this.stopped = stopped;
         this.rounds = rounds;
         this.skipped = skipped;
+        this.presence = presence;
     }
 
     @Override
@@ -79,8 +88,23 @@ public final class StartApplications implements Step {
                 return unfinished.get();
             }
         }
-        return Outcome.done(
-                Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size()));
+        return silence(context, chosen)
+                .map(Outcome::failed)
+                .orElseGet(() -> Outcome.done(
+                        Map.of("hostsLeftOut", chosen.size() < nodes.of(context).size())));
+    }
+
+    /** This is the last step before a run says that its node is back, and no other has asked the node for a while. */
+    private Optional<Failure> silence(StepContext context, List<Target> chosen) {
+        if (!context.lease().settings().containsKey(NodeSelector.NODE)) {
+            return Optional.empty();
+        }
+        Map<Target, String> silent = new TreeMap<>();
+        presence.silentNodes(chosen, context.runner())
+                .forEach((target, seen) -> silent.put(target, "it does not answer: " + seen.silence()));
+        return silent.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Failures.onNodes(StepFailureReason.NO_ANSWER, name(), silent, SKIPPING));
     }
 
     private Optional<Outcome> start(StepContext context, Application application, List<Target> targets) {

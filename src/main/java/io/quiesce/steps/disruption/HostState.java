@@ -10,7 +10,7 @@ import io.quiesce.hosts.Applications;
 import io.quiesce.hosts.CheckOutput;
 import io.quiesce.inventory.Application;
 import io.quiesce.plan.CheckResult;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import java.util.Optional;
 import java.util.Set;

@@ -11,6 +11,7 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.series.SeriesStore;
 import io.quiesce.series.TurnState;
 import io.quiesce.steps.changes.OpenChangeProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,6 +17,7 @@ import io.quiesce.steps.support.ApplicationFindings;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.LeaveOut;
 import io.quiesce.steps.support.MayStop;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import java.time.Duration;

@@ -15,6 +15,7 @@ import io.quiesce.plan.FindingSeverity;
 import io.quiesce.runbooks.release.RunbookVersions;
 import io.quiesce.runbooks.rules.model.DrawnAct;
 import io.quiesce.runbooks.rules.model.Originals;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.SharedSteps;
 import io.quiesce.steps.support.Sighting;

@@ -10,7 +10,7 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.Leases;
 import io.quiesce.plan.DebtKind;
 import io.quiesce.steps.changes.OpenChangeProbe;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.steps.support.StackSupport;

@@ -12,7 +12,7 @@ import io.quiesce.inventory.Cluster;
 import io.quiesce.inventory.Inventory;
 import io.quiesce.lease.CheckResults;
 import io.quiesce.steps.changes.OpenChangeProbe;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.SeenNodes;

@@ -75,7 +75,8 @@ class ApplicationStepsTest {
                         run.records,
                         new StoppedApplications(tries.openChanges()),
                         rounds(later),
-                        run.skippedHosts())
+                        run.skippedHosts(),
+                        run.presenceProbe)
                 .run(context(attempt, later));
     }
 

@@ -25,6 +25,7 @@ import io.quiesce.steps.plan.PlanFixtures;
 import io.quiesce.steps.power.PowerWait;
 import io.quiesce.steps.support.ChosenNodes;
 import io.quiesce.steps.support.DrainSettings;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.RunScope;
 import io.quiesce.steps.support.RunValues;
 import io.quiesce.steps.support.SkippedHosts;

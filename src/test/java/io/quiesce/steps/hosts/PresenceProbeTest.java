@@ -24,6 +24,7 @@ import io.quiesce.openvstorage.node.OpenVStorage;
 import io.quiesce.power.PowerControls;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.PoweredRunner;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.io.IOException;
 import java.net.InetAddress;

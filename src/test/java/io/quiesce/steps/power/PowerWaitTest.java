@@ -13,7 +13,7 @@ import io.quiesce.inventory.PowerControl;
 import io.quiesce.inventory.RedfishLogin;
 import io.quiesce.inventory.SecretSource;
 import io.quiesce.steps.hosts.ApprovedRun;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
 import io.quiesce.power.Switched;
 import io.quiesce.steps.hosts.OwnControllers;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.util.ArrayList;
 import java.util.List;

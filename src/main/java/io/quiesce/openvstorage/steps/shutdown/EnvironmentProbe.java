@@ -20,7 +20,7 @@ import io.quiesce.openvstorage.volumes.Flush;
 import io.quiesce.openvstorage.volumes.VPoolAccess;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.Volumes;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import java.util.List;
 import java.util.Map;

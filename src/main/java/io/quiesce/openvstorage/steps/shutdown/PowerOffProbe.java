@@ -12,7 +12,7 @@ import io.quiesce.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.openvstorage.volumes.VolumeReport;
 import io.quiesce.openvstorage.volumes.VolumeSample;
 import io.quiesce.openvstorage.volumes.Volumes;
-import io.quiesce.steps.hosts.PresenceProbe;
+import io.quiesce.steps.support.PresenceProbe;
 import io.quiesce.steps.support.Sighting;
 import io.quiesce.transcript.Sample;
 import io.quiesce.transcript.Transcript;

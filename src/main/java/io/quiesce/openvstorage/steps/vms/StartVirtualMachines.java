@@ -9,8 +9,8 @@ import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
 import io.quiesce.openvstorage.vms.VirtualMachines;
-import io.quiesce.steps.hosts.PresenceProbe;
 import io.quiesce.steps.support.Failures;
+import io.quiesce.steps.support.PresenceProbe;
 import java.util.Map;
 import org.springframework.stereotype.Component;
 

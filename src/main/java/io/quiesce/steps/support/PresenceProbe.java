@@ -1,4 +1,4 @@
-package io.quiesce.steps.hosts;
+package io.quiesce.steps.support;
 
 import io.quiesce.command.Command;
 import io.quiesce.command.CommandLine;
@@ -12,7 +12,6 @@ import io.quiesce.inventory.Inventory;
 import io.quiesce.inventory.Node;
 import io.quiesce.power.Power;
 import io.quiesce.power.PowerState;
-import io.quiesce.steps.support.Sighting;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
