@@ -210,8 +210,8 @@ final class Judge {
     private void requireOnce(Sending sent, String node, String change, String verb) {
         int state = verb.equals("patch") || verb.equals("reboot") ? 0 : world.foreignChanges();
         Integer before = effects.put(List.of(sent.step().run(), sent.step().identity(), node, change), state);
-        // each attempt to power off flushes once more
-        boolean isFreshFlush = verb.equals("snapshot") && sent.step().step().equals("Task_PowerOffNodes");
+        // each attempt to patch, reboot or power off flushes once more
+        boolean isFreshFlush = verb.equals("snapshot") && !sent.step().step().endsWith("Flush");
         if (before != null && before == state && !isFreshFlush) {
             report("an effect happened twice: " + verb, "%s on %s", change, node);
         }

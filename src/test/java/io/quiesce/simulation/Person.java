@@ -178,13 +178,15 @@ final class Person {
 
     /**
      * A run does not go back to what the person has skipped. Nor does a Veritas run repeat a phase that a failover or a
-     * reboot by others has undone. Nor does the shutdown of a site switch a node on that a half-done turn has left off.
+     * reboot by others has undone. Nor does a shutdown switch a node on that an earlier one has left off.
      */
     private boolean needsNewRun(String run, String element) {
         return trial.judge.isLeftOut(run)
                 || failure(run, element).matches(".* vxvm\\.(no-successor|gab-ports-open)")
                 || (trial.played.subject() == Subject.SITE
-                        && failure(run, element).matches(".* (series.child-not-done|openvstorage.volumes-stuck)"))
+                        && failure(run, element).endsWith(" series.child-not-done"))
+                || (failure(run, element).endsWith(" openvstorage.volumes-stuck")
+                        && trial.world.model.nodes().stream().anyMatch(trial.world::isOff))
                 || (trial.played.subject() == Subject.VCS && element.equals("Task_DecideLongDrain"));
     }
 

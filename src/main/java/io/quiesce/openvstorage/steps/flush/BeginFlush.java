@@ -4,8 +4,10 @@ import io.quiesce.execution.api.Described;
 import io.quiesce.execution.api.Outcome;
 import io.quiesce.execution.api.Step;
 import io.quiesce.execution.api.StepContext;
+import io.quiesce.openvstorage.steps.state.SecondFlush;
 import io.quiesce.openvstorage.steps.state.ShutdownRecord;
 import io.quiesce.openvstorage.steps.state.ShutdownRecords;
+import io.quiesce.openvstorage.steps.vms.RunningGuests;
 import io.quiesce.openvstorage.volumes.Volume;
 import io.quiesce.openvstorage.volumes.Volumes;
 import io.quiesce.transcript.Decisions;
@@ -50,6 +52,12 @@ public final class BeginFlush implements Step {
         }
         records.change(runId, record -> record.withFlushed(true));
         return phase.run(context, name(), Volumes::begin, begun -> {
+            // a guest that has started since the stop writes after its snapshot, and may be gone again at the power-off
+            if (!RunningGuests.read(begun.plan(), begun.leftOut()::contains, context)
+                    .running()
+                    .isEmpty()) {
+                records.change(runId, record -> record.withSecondFlush(SecondFlush.DUE));
+            }
             List<Volume> stuck = begun.sample().stuck(begun.leftOut());
             if (stuck.isEmpty()) {
                 return Outcome.done();
