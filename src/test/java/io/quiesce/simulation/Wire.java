@@ -143,6 +143,8 @@ final class Wire implements CommandRunner {
     private Judge.Sending sending(Target target, Command command) {
         List<String> busy = jobs.values().stream()
                 .filter(job -> job.target().node().equals(target.node()) && job.works())
+                // once its guest is seen to be off, a request that still hangs can do nothing
+                .filter(job -> !job.command().id().contains(".vm-shutdown-"))
                 .map(job -> isPatch(job.command()) ? "a patch" : "a change")
                 .toList();
         return judge.sending(command, busy);

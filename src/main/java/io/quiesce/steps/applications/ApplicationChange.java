@@ -77,7 +77,7 @@ public record ApplicationChange(
 
     /** Starts no change. */
     public Progress check(Target target) {
-        return judge(target, changes.latest(context, target, command()));
+        return judge(target, changes.latestDelivered(context, target, command()));
     }
 
     /** Starts the change on a node where it is {@link State#DUE}. */
