@@ -144,6 +144,11 @@ class AdmissionIT extends WithDecideRunbook {
     }
 
     @Test
+    void anUnknownPathThatSomebodyMayNotSeeIsRefused() {
+        assertStatus(403, as("powersupply").get("/runs/any/no/such/page"));
+    }
+
+    @Test
     void theStartOfTheServerAndItsApprovalRulesAreRecorded() {
         assertThat(AuditInMemory.entries(jdbc, AuditKind.SERVER_STARTED)).isNotEmpty();
         assertThat(AuditInMemory.entries(jdbc, AuditKind.APPROVAL_RULES_CHANGED))

@@ -53,9 +53,11 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
     @Override
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception problem) {
+        // a path without a controller is refused too, if the visitor may not look at what is below it
         boolean isForPrograms = request.getServletPath().startsWith(Routes.ROOT)
                 || (handler instanceof HandlerMethod method
-                        && method.getBeanType().isAnnotationPresent(RestController.class));
+                        ? method.getBeanType().isAnnotationPresent(RestController.class)
+                        : problem instanceof RequestRefused);
         Answer answer = isForPrograms && !response.isCommitted() ? answerTo(request, problem) : null;
         if (answer == null) {
             return null;
