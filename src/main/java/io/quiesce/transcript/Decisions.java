@@ -70,7 +70,7 @@ public final class Decisions {
                 .param(Transcript.cut(answer.label()))
                 .update(no, "no");
         new RunWords(jdbc).keep(task.runId(), Words.withNumbers(answer.comment()));
-        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId()));
+        DecisionEvents events = new DecisionEvents(jdbc, task.runId(), of(task.runId())).quotingWhatWasShown();
         audit.record(addition.apply(
                 events.of(Objects.requireNonNull(no.getKey()).longValue()).event()));
     }

@@ -33,6 +33,7 @@ public final class DecisionEvents {
     private final JdbcClient jdbc;
     private final String runId;
     private final List<Decision> decisions;
+    private final boolean quotesWhatWasShown;
 
     /** An event, and when it happened. */
     public record DatedEvent(Instant at, AuditEvent event) {}
@@ -85,11 +86,25 @@ public final class DecisionEvents {
         }
     }
 
-    /** @param decisions all decisions of the run */
+    /**
+     * Names warnings by their codes and objects by their keys, as a released migration needs it.
+     *
+     * @param decisions all decisions of the run
+     */
     public DecisionEvents(JdbcClient jdbc, String runId, List<Decision> decisions) {
+        this(jdbc, runId, decisions, false);
+    }
+
+    private DecisionEvents(JdbcClient jdbc, String runId, List<Decision> decisions, boolean quotesWhatWasShown) {
+        this.quotesWhatWasShown = quotesWhatWasShown;
         this.jdbc = jdbc;
         this.runId = runId;
         this.decisions = decisions;
+    }
+
+    /** Also words warnings and forced objects as the plan and the question did. */
+    public DecisionEvents quotingWhatWasShown() {
+        return new DecisionEvents(jdbc, runId, decisions, true);
     }
 
     /** Returns the event of one of the run's rows in the table of decisions. */
@@ -133,7 +148,7 @@ public final class DecisionEvents {
     }
 
     /** Names accepted findings twice: by code for programs, and as the plan has worded them. */
-    private static AuditEvent approval(Row row) {
+    private AuditEvent approval(Row row) {
         JsonNode plan = row.shown("planView");
         List<String> accepted = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
@@ -152,7 +167,7 @@ public final class DecisionEvents {
                         accepted.isEmpty() ? "Approved the plan" : "Approved the plan and accepted " + warnings)
                 .with("startedBy", plan.path("startedBy").asText(""))
                 .with("accepted", String.join(", ", accepted))
-                .with("warnings", String.join(" ", sentences));
+                .with("warnings", quotesWhatWasShown ? String.join(" ", sentences) : "");
         return accepted.isEmpty() ? event : event.asForced();
     }
 
@@ -196,12 +211,14 @@ public final class DecisionEvents {
                 "");
     }
 
-    private static String choice(Row row, DecisionScope scope) {
+    private String choice(Row row, DecisionScope scope) {
         String choice = "'%s'".formatted(row.label().isEmpty() ? row.choice() : row.label());
         return (scope.objects().isEmpty()
                         ? choice
                         : choice + " for "
-                                + (row.forced().isEmpty() ? names(scope) : Naming.firstFew(row.forced(), NAMED)))
+                                + (!quotesWhatWasShown || row.forced().isEmpty()
+                                        ? names(scope)
+                                        : Naming.firstFew(row.forced(), NAMED)))
                 + circumstances(row);
     }
 
