@@ -152,7 +152,7 @@ public record Command(
                 id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, false));
     }
 
-    /** Like {@link #describedAs}, for an act that is a {@linkplain Purpose#isPoll poll}. */
+    /** Like {@link #describedAs}, for an act that is a {@linkplain Purpose#isPoll poll}. The text follows "Began to poll". */
     public Command describedAsPoll(String text) {
         return new Command(
                 id, line, input, kind, deadline, hostLocale, script, byUser, secrets, new Purpose(text, true));

@@ -49,7 +49,7 @@ final class HostChanges {
     /** Only the first poll of a kind on a node is an event. The run's record has them all. */
     private static Optional<AuditEvent> poll(
             JdbcClient jdbc, Origin origin, Target target, Command command, long number) {
-        String text = "Began to poll: " + command.purpose().text();
+        String text = "Began to poll " + command.purpose().text();
         boolean isFirst = jdbc.sql("select no from audit_event where run_id = ? and node || '' = ? and text = ?")
                 .params(origin.runId(), target.node(), text)
                 .query(Long.class)

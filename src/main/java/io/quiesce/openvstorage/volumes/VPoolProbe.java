@@ -80,7 +80,7 @@ public final class VPoolProbe {
         Duration deadline =
                 patience.multipliedBy(5).plus(MOUNT_LIMIT.multipliedBy(2)).plus(MARGIN);
         Command command = Command.act(Label.of("vpool-probe", vpool.name()), script(vpool, files), deadline)
-                .describedAsPoll("Write and read a test file on " + vpool.name());
+                .describedAsPoll(vpool.name() + " with a test file");
         CommandResult result = runner.run(target, command);
         if (result instanceof TimedOut timedOut) {
             String during = "no step ended for " + timedOut.after().toSeconds() + " s, and none could be killed";

@@ -101,7 +101,7 @@ public final class Volumes {
         return run(
                 target,
                 act("poll", pools, Map.of("snapshot", checked(snapshot, NAME), "begin", true))
-                        .describedAsPoll("Wait until the backend has the snapshots"));
+                        .describedAsPoll("whether the backend has the snapshots"));
     }
 
     /** Removes the snapshot from each volume that the node owns and looks whether it is gone; may be repeated. */

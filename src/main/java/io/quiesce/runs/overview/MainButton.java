@@ -35,6 +35,9 @@ record MainButton(Kind kind, @Nullable StartButton start) {
         }
         return cluster.remedy()
                 .flatMap(ofRemedy)
+                .map(button -> cluster.last() == null
+                        ? button
+                        : button.after(cluster.last().id()))
                 .or(() -> cluster.lastWord()
                         .filter(run -> !cluster.state().isAwaited())
                         .flatMap(after))
