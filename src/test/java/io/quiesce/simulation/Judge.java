@@ -51,6 +51,7 @@ final class Judge {
     private final Set<String> forced = new HashSet<>();
     private final Set<String> proceeded = new HashSet<>();
     private final Set<String> leftOut = new HashSet<>();
+    private final Set<String> leftOutByPlan = new HashSet<>();
     private final Map<List<String>, Integer> effects = new HashMap<>();
     private final Set<String> foundDown = new HashSet<>();
     private final Function<String, String> parents;
@@ -103,6 +104,10 @@ final class Judge {
                 .filter(hazard -> warnings.stream().anyMatch(warning -> warning.contains(hazard.object())))
                 .forEach(accepted.computeIfAbsent(run, any -> new HashSet<>())::add);
         seenSinceLastPlan.clear();
+        world.model.nodes().stream()
+                .filter(node ->
+                        warnings.stream().anyMatch(warning -> warning.startsWith(node + ": This node is left out")))
+                .forEach(leftOutByPlan::add);
     }
 
     void forced(String run) {
@@ -124,6 +129,9 @@ final class Judge {
     }
 
     private boolean isExcused(Hazard hazard, String run) {
+        if (hazard.kind().equals(SiteModel.TIER_WORKS) && leftOutByPlan.contains(hazard.object())) {
+            return true;
+        }
         boolean isAccepted = Stream.of(run, parents.apply(run))
                 .anyMatch(one -> accepted.getOrDefault(one, Set.of()).contains(hazard));
         return switch (hazard.excuse()) {

@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 /** The site campus: plain hosts that depend on Ceph and Open vStorage. Its Veritas cluster has no shutdown. */
 final class SiteModel implements Model {
 
+    static final String TIER_WORKS = "an earlier tier still works";
+
     private final ScriptedCluster site;
     private final HostsModel clients;
     private final List<Model> parts;
@@ -54,7 +56,7 @@ final class SiteModel implements Model {
                 .filter(client -> partOf(node) != clients && first.isUp(client))
                 .filter(client -> !clients.outages().contains(Outage.stopped(client, "ledger")))
                 .filter(client -> !first.changes("shutdown").contains(client))
-                .forEach(client -> losses.add(new Hazard("an earlier tier still works", client, Excuse.LEFT_OUT)));
+                .forEach(client -> losses.add(new Hazard(TIER_WORKS, client, Excuse.LEFT_OUT)));
         return losses;
     }
 
