@@ -12,20 +12,24 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.RecordComponent;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.AuthorizationException;
 import org.camunda.bpm.engine.IdentityService;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
@@ -58,7 +62,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
                 || (handler instanceof HandlerMethod method
                         ? method.getBeanType().isAnnotationPresent(RestController.class)
                         : problem instanceof RequestRefused);
-        Answer answer = isForPrograms && !response.isCommitted() ? answerTo(request, problem) : null;
+        Answer answer = isForPrograms && !response.isCommitted() ? answerTo(request, handler, problem) : null;
         if (answer == null) {
             return null;
         }
@@ -74,7 +78,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
     }
 
     /** Returns null for a problem that is no fault of the request. */
-    private static @Nullable Answer answerTo(HttpServletRequest request, Exception problem) {
+    private static @Nullable Answer answerTo(HttpServletRequest request, @Nullable Object handler, Exception problem) {
         if (problem instanceof RequestRefused refused) {
             return new Answer(HttpStatus.valueOf(refused.status()), refused.sentence());
         }
@@ -82,12 +86,13 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
             return new Answer(HttpStatus.FORBIDDEN, "None of your groups may do this.");
         }
         if (problem instanceof HttpMessageNotReadableException) {
-            return new Answer(HttpStatus.BAD_REQUEST, unreadable(problem.getCause()));
+            return new Answer(HttpStatus.BAD_REQUEST, unreadable(problem.getCause(), handler));
         }
         if (problem instanceof MethodArgumentTypeMismatchException mismatch) {
             String expected = mismatch.getRequiredType() == boolean.class ? "true or false" : "a number";
             return answerTo(
                     request,
+                    handler,
                     RequestRefused.unexpected(mismatch.getName(), String.valueOf(mismatch.getValue()), expected));
         }
         if (problem instanceof HttpMediaTypeNotSupportedException) {
@@ -105,7 +110,7 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
         return null;
     }
 
-    private static String unreadable(@Nullable Throwable cause) {
+    private static String unreadable(@Nullable Throwable cause, @Nullable Object handler) {
         if (cause instanceof UnrecognizedPropertyException unknown) {
             String known = unknown.getKnownPropertyIds().stream()
                     .map(String::valueOf)
@@ -118,7 +123,16 @@ final class JsonRefusals implements HandlerExceptionResolver, Ordered {
             return "The field '%s' has a value of the wrong type. See %s."
                     .formatted(wrong.getPath().get(0).getFieldName(), Routes.DESCRIPTION);
         }
-        return "The body is not a JSON object.";
+        String fields = Stream.of(
+                        handler instanceof HandlerMethod method ? method.getMethodParameters() : new MethodParameter[0])
+                .filter(parameter -> parameter.hasParameterAnnotation(RequestBody.class)
+                        && parameter.getParameterType().isRecord())
+                .flatMap(body -> Stream.of(body.getParameterType().getRecordComponents()))
+                .map(RecordComponent::getName)
+                .collect(Collectors.joining(", "));
+        return fields.isEmpty()
+                ? "The body is not a JSON object."
+                : "The body is not a JSON object, expected one with the fields: %s.".formatted(fields);
     }
 
     /** Refused reads are not recorded. */

@@ -36,7 +36,8 @@ abstract class BatteryStory extends SiteStory {
     /** Reports a failure that starts a shutdown. */
     StoryRun report(String name) {
         JsonNode outcome = ups.report(name);
-        assertThat(outcome.path("state").asText()).as(outcome.toString()).isEqualTo("started");
+        // once a run has yielded, the timer may start the shutdown before the report does
+        assertThat(outcome.path("state").asText()).as(outcome.toString()).isIn("started", "running");
         return storyOf(outcome.path("run").asText());
     }
 
