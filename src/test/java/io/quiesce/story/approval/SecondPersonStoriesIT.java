@@ -63,6 +63,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.FileSystemUtils;
 
 /** The settings demand a second person. The inventory exempts ceph, and for a while hosts. */
@@ -450,9 +451,10 @@ class SecondPersonStoriesIT extends SeriesStory<ScriptedHosts> {
         desk("solo").post("/in-advance/%d/approve".formatted(askInAdvance("operator", "campus")), null);
         Desk.Answer started = desk("solo").start("site-shutdown", Map.of("site", "campus", "reason", "work"));
         StoryRun run = storyOf(started.body().path("id").asText());
-        StoryRun.Question plan = run.asks(PLAN);
+        run.asks(PLAN);
         desk("ups").post("/power-failure?cluster=campus", null);
-        plan.answerAs("solo", "approve");
+        ReflectionTestUtils.invokeMethod(beans.getBean("answerInAdvance"), "poll");
+        assertThat(run.decisions()).containsExactly("solo approve");
 
         jdbc.sql("update power_failure_run set reported_at = reported_at - interval '1' hour")
                 .update();
