@@ -59,6 +59,13 @@ public final class AnyPlan implements PlannedActs {
                         PLAN_NOT_APPROVED, "This run has no plan that a person could have approved."));
     }
 
+    /** Like {@link #of(String)}, for a step that runs of format 1 reach too. Their plans do not name their type. */
+    public Surveyed of(String runId, Class<? extends Surveyed> ifUnnamed) {
+        return plans.of(runId).filter(plan -> plan.survey() == null).isPresent()
+                ? approved.of(runId, ifUnnamed)
+                : of(runId);
+    }
+
     /**
      * Checks that the approved plan lists the change that a step is about to make. Only values that were unknown at
      * approval may differ. Without a plan there is nothing to compare: {@code ApprovalGuard} decides whether the run

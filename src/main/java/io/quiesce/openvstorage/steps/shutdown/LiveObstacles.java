@@ -51,7 +51,7 @@ public final class LiveObstacles {
         Target server = going.iterator().next();
         Survey survey = probe.survey(context.cluster(), context);
         QuorumVerdict quorum = MasterCount.without(server, survey);
-        if (!(plans.of(context.runId()) instanceof SurveyedShutdown surveyed)) {
+        if (!(plans.of(context.runId(), SurveyedShutdown.class) instanceof SurveyedShutdown surveyed)) {
             // a plan of another kind could not have shown these warnings
             return Obstacles.of(survey, server, quorum, Set.of()).stream()
                     .filter(finding -> finding.severity() == FindingSeverity.BLOCKS)
