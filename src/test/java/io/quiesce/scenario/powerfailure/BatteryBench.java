@@ -34,13 +34,11 @@ class BatteryBench extends PowerScenarioIT {
     void theFirstChangeFollowsThePreflightChecksAtOnce(String name, String runbook, String ifNotReady) {
         resetSite();
         approveInAdvance("cluster=%s&ifNotReady=%s".formatted(name, ifNotReady));
-        // the check of the new approval warms the engine up
-        await().atMost(PATIENCE).until(() -> ups().get("/power-failure?cluster=" + name)
-                .body()
-                .at("/0/outlook")
-                .isObject());
+        Map<String, Object> planOnly = Map.of("cluster", name, "reason", "benchmark", "planOnly", true);
+        // warms the engine up
+        endWithoutPeople(Run.start(port, runbook, planOnly));
         Instant begun = clock.instant();
-        endWithoutPeople(Run.start(port, runbook, Map.of("cluster", name, "reason", "benchmark", "planOnly", true)));
+        endWithoutPeople(Run.start(port, runbook, planOnly));
         Duration checks = Duration.between(
                 begun,
                 firstTime(
@@ -55,7 +53,6 @@ class BatteryBench extends PowerScenarioIT {
                 "%s with %s: pre-flight checks %d ms, from the report to the first change %d ms%n",
                 name, ifNotReady, checks.toMillis(), untilChange.toMillis());
         resetSite();
-        jdbc.sql("delete from power_outlook").update();
         assertThat(untilChange).isLessThan(checks.plus(MAX_EXTRA));
     }
 
