@@ -22,6 +22,7 @@ import io.quiesce.api.RunbookEntry;
 import io.quiesce.api.StartRequest;
 import io.quiesce.basics.Json;
 import io.quiesce.scenario.Desk;
+import io.quiesce.status.StatusRuns;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** A program works whole runs by the described API alone. */
 class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
@@ -37,6 +39,9 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
     private static final Map<String, Object> REASON = Map.of("reason", "power work");
 
     private Desk operator;
+
+    @Autowired
+    private StatusRuns statusRuns;
 
     ApiStoriesIT() {
         super(ScriptedHosts::new);
@@ -71,7 +76,12 @@ class ApiStoriesIT extends SeriesStory<ScriptedHosts> {
     }
 
     private RunDetail until(String run, Predicate<RunDetail> condition) {
-        assertThat(time.runUntil(() -> condition.test(detail(run))))
+        assertThat(time.runUntil(() -> {
+                    // a run is not settled while a check of its cluster is due, which only a real timer would start
+                    statusRuns.startWhatIsDue();
+                    time.runWhatIsDue();
+                    return condition.test(detail(run));
+                }))
                 .as("%s", detail(run))
                 .isTrue();
         return detail(run);

@@ -438,6 +438,8 @@ class ReadOnlyStoriesIT extends Story<ScriptedHosts> {
                 where table_schema = 'PUBLIC' and table_name not in ('ACT_RU_METER_LOG', 'UNREAD_COMMAND', 'RUN_WORD')""";
         Map<String, Long> rows = new TreeMap<>();
         jdbc.sql(tables).query(String.class).list().forEach(table -> rows.put(table, count('"' + table + '"')));
+        // a real timer sums up the repeated refusals of other stories
+        rows.put("AUDIT_EVENT", count("audit_event where details not like '%repeats%'"));
         rows.put("words of removed runs", count("run_word where root_id not in (select id_ from act_hi_procinst)"));
         return rows;
     }

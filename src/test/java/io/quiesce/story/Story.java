@@ -60,6 +60,7 @@ public abstract class Story<C extends ScriptedCluster> {
             "caution",
             "open_change",
             "cluster_state",
+            "status_request",
             "series",
             "run_time",
             "power_failure",
